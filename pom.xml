@@ -95,8 +95,9 @@
     <agrona.version>2.7.2</agrona.version>
     <async-profiler.version>4.6</async-profiler.version>
     <chronicle-queue.version>2026.4</chronicle-queue.version>
+    <commons-io.version>2.22.0</commons-io.version>
     <commons-statistics.version>1.2</commons-statistics.version>
-    <echarts.version>5.5.0</echarts.version>
+    <commons-text.version>1.15.0</commons-text.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <jackson.version>3.3.1</jackson.version>
     <jmh.version>1.37</jmh.version>
@@ -303,9 +304,14 @@
         <version>${hdrhistogram.version}</version>
       </dependency>
       <dependency>
-        <groupId>org.webjars</groupId>
-        <artifactId>echarts</artifactId>
-        <version>${echarts.version}</version>
+        <groupId>commons-io</groupId>
+        <artifactId>commons-io</artifactId>
+        <version>${commons-io.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.commons</groupId>
+        <artifactId>commons-text</artifactId>
+        <version>${commons-text.version}</version>
       </dependency>
       <dependency>
         <groupId>org.apache.commons</groupId>

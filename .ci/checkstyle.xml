@@ -61,7 +61,7 @@
   <!-- Constructors of an earlier release, which programs call. -->
   <module name="SuppressionSingleFilter">
     <property name="checks" value="ParameterNumber"/>
-    <property name="files" value="[\\/](node[\\/](NodeConfig|MemberStatus)|election[\\/]SweepCell)\.java"/>
+    <property name="files" value="[\\/]node[\\/](NodeConfig|MemberStatus)\.java"/>
   </module>
 
   <module name="TreeWalker">

@@ -131,14 +131,6 @@
               <createDependencyReducedPom>false</createDependencyReducedPom>
               <filters>
                 <filter>
-                  <artifact>org.webjars:echarts</artifact>
-                  <includes>
-                    <include>META-INF/resources/webjars/echarts/*/echarts.min.js</include>
-                    <include>META-INF/resources/webjars/echarts/*/LICENSE</include>
-                    <include>META-INF/resources/webjars/echarts/*/NOTICE</include>
-                  </includes>
-                </filter>
-                <filter>
                   <artifact>*:*</artifact>
                   <excludes>
                     <exclude>**/module-info.class</exclude>

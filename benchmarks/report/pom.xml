@@ -32,31 +32,14 @@
       <groupId>org.apache.commons</groupId>
       <artifactId>commons-statistics-inference</artifactId>
     </dependency>
-    <!-- The charts of a report, which takes the script from here when it is written. -->
     <dependency>
-      <groupId>org.webjars</groupId>
-      <artifactId>echarts</artifactId>
-      <scope>runtime</scope>
+      <groupId>org.apache.commons</groupId>
+      <artifactId>commons-text</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>commons-io</groupId>
+      <artifactId>commons-io</artifactId>
     </dependency>
   </dependencies>
-
-  <build>
-    <resources>
-      <!-- A report is written with the chart library of this version. -->
-      <resource>
-        <directory>src/main/resources</directory>
-        <filtering>true</filtering>
-        <includes>
-          <include>**/echarts.version</include>
-        </includes>
-      </resource>
-      <resource>
-        <directory>src/main/resources</directory>
-        <excludes>
-          <exclude>**/echarts.version</exclude>
-        </excludes>
-      </resource>
-    </resources>
-  </build>
 
 </project>

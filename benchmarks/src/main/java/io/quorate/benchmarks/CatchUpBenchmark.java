@@ -48,26 +48,15 @@ import org.openjdk.jmh.infra.IterationParams;
 @Fork(5)
 @Warmup(iterations = 12)
 @Measurement(iterations = 5)
-@Measures(traits = Trait.STOPS_FOLLOWER)
+@Measures(settings = {"election-timeout=3s..6s"},
+        traits = Trait.STOPS_FOLLOWER)
 public class CatchUpBenchmark extends ClusterParams {
-    @Param({"50"})
-    public double heartbeatMs;
-
-    @Param({"3000"})
-    public double electionTimeoutMinMs;
-
-    @Param({"6000"})
-    public double electionTimeoutMaxMs;
-
     @Param({"1"})
     public int window;
 
     /** How many entries the follower has missed. */
     @Param({"1000000"})
     public int behind;
-
-    @Param({"inline"})
-    public String threading;
 
     ClusterRig rig;
 

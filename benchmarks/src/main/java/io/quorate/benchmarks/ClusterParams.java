@@ -1,6 +1,5 @@
 package io.quorate.benchmarks;
 
-import io.quorate.benchmarks.input.Declaration;
 import io.quorate.benchmarks.input.JmhParamsConverter;
 import io.quorate.benchmarks.input.Measures;
 import io.quorate.benchmarks.input.Members;
@@ -15,18 +14,15 @@ import org.openjdk.jmh.infra.BenchmarkParams;
 
 /**
  * The parameters that all benchmarks of a cluster have in common; {@link RigConfig} has their
- * ranges. Threading, heartbeat and timeouts have different defaults, and so are declared by each
- * benchmark or by {@link LoadParams}.
+ * ranges. The settings of its members are no fields; {@link Measures#settings} has their defaults.
  */
 @State(Scope.Benchmark)
-@Measures(members = Members.RIG)
+@Measures(members = Members.RIG, settings = {"storage=chronicle", "durability=page-cache",
+    "detector.link=none", "threading=inline"})
 public abstract class ClusterParams {
     /** The number of voters. */
     @Param({"3"})
     public int nodes;
-
-    @Param({"aeron-udp"})
-    public String transport;
 
     /**
      * How the members are connected: {@code loopback}, or {@code loopback-64k} for datagrams of 64
@@ -46,13 +42,7 @@ public abstract class ClusterParams {
      * The simulated round trip between the sites of {@code network}, or else between all members.
      */
     @Param({"0"})
-    public int roundTripMs;
-
-    @Param({"chronicle"})
-    public String storage;
-
-    @Param({"page-cache"})
-    public String durability;
+    public String roundTrip;
 
     /** The size of a command, in bytes. */
     @Param({"32"})
@@ -92,7 +82,7 @@ public abstract class ClusterParams {
         ParameterRanges.check(params);
         final Map<String, String> all = JmhParamsConverter.of(params);
         all.putAll(more);
-        final RigConfig ofRun = RigConfig.of(Declaration.of(params.getBenchmark()), all);
+        final RigConfig ofRun = RigConfig.of(all);
         return ofRun.withSeed(ForkSeed.ofThisFork(ofRun.seed()));
     }
 }

@@ -34,8 +34,8 @@ import org.openjdk.jmh.infra.IterationParams;
  * <p>Window 1 shows the latency of one commit: expect two or three times the floor's microseconds
  * in page cache, and that of the disk's sync with fsync. Window 1024 shows what batching gives:
  * expect millions a second inline, and {@link FloorBenchmark} to say of how many; a third to a
- * half more with {@code driver=own-thread}, where that has a core. The latencies of a closed loop
- * are those of its window; they say nothing of a load that does not wait.
+ * half more with {@code transport.aeron.threading=shared}, where that has a core. The latencies of
+ * a closed loop are those of its window; they say nothing of a load that does not wait.
  *
  * <p>After each iteration all members must have applied the same commands, each exactly once;
  * otherwise there is an error and no score.
@@ -59,17 +59,9 @@ public class CommitThroughputBenchmark extends LoadParams {
     @Param({"1", "64", "1024"})
     public int window;
 
-    /** With {@code on}, members in one JVM have the default circuit breakers. */
-    @Param({"off"})
-    public String breakers;
-
     /** Whether commands are submitted {@code in-process} or over the {@code network}. */
     @Param({"in-process"})
     public String client;
-
-    /** With {@code own-thread}, Aeron's media driver has a thread of its own. */
-    @Param({"auto"})
-    public String driver;
 
     private ClusterRig rig;
     private LoadTarget target;

@@ -1,12 +1,12 @@
 package io.quorate.benchmarks;
 
-import io.quorate.benchmarks.input.Declaration;
 import io.quorate.benchmarks.input.JmhParamsConverter;
 import io.quorate.benchmarks.input.MemberSettings;
 import io.quorate.benchmarks.network.NetworkFiles;
 import io.quorate.benchmarks.process.ProcessClusterPlan;
 import io.quorate.benchmarks.trial.FaultSchedule;
 import io.quorate.results.Links;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.openjdk.jmh.infra.BenchmarkParams;
@@ -23,19 +23,22 @@ public final class DeployedMembers {
     public DeployedMembers(final BenchmarkParams fork) {
         ParameterRanges.check(fork);
         params = JmhParamsConverter.of(fork);
-        settings = MemberSettings.of(Declaration.of(fork.getBenchmark()), params);
+        settings = MemberSettings.of(params);
     }
 
     /** Returns a plan for a cluster of these members. */
     public ProcessClusterPlan plan() {
         final String flags = System.getProperty(JVM_FLAGS, "");
-        return new ProcessClusterPlan(voters()).links(Links.ofLabel(params.get(Links.KEY)))
-                .driver(params.getOrDefault("driver", "auto"))
+        final ProcessClusterPlan plan = ProcessClusterPlan.ofExamples(voters())
+                .links(Links.ofLabel(params.get(Links.KEY)))
                 .network(NetworkFiles.of(params), this::seed)
-                .clientTransport(params.getOrDefault("clientTransport", ProcessClusterPlan.SAME))
                 .roomFor(number("clients", 0) + number("idleClients", 0))
                 .jvm(flags.isEmpty() ? List.of() : List.of(flags.split(" ", -1)))
                 .settings(settings);
+        final String server = params.getOrDefault("server", "");
+        return server.isEmpty() ? plan : plan.launcher(host -> List.of("env",
+                "JAVA_HOME=" + host.call(() -> System.getProperty("java.home")), "sh",
+                host.copyOf(Path.of(server).toAbsolutePath()).resolve("bin/quorate").toString()));
     }
 
     /** Returns the seed of this fork. */

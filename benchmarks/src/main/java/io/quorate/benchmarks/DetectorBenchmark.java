@@ -24,7 +24,7 @@ import org.openjdk.jmh.infra.Blackhole;
 /**
  * What does a failure detector cost a duty cycle? One operation is one heartbeat interval of
  * virtual time: the heartbeat arrives, checks that are due are sent and answered, and suspicion is
- * evaluated at each of these moments. {@code quorate detectors} shows how good the detectors are.
+ * evaluated at each of these moments.
  *
  * <p>Expect some tens of nanoseconds, most of them for random numbers: nothing beside the 50 ms of
  * a heartbeat interval.

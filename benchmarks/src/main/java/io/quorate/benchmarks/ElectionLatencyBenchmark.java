@@ -24,8 +24,8 @@ import org.openjdk.jmh.infra.BenchmarkParams;
  * happens at a random point of the heartbeat interval, and of the check interval if the detector
  * sends checks.
  *
- * <p>Expect the shortest election timeout, counted from the last heartbeat: with timeouts of 50 to
- * 100 ms about 50 ms less half a heartbeat, and at most a millisecond more for the votes.
+ * <p>Expect the shortest election timeout, counted from the last heartbeat: with timeouts of 500 ms
+ * to 1 s about 500 ms less half a heartbeat, and at most a millisecond more for the votes.
  * A cold start waits for a timeout too, after the logs are opened. Each member has a thread of its
  * own, for the reason that {@link FailoverTimeBenchmark} gives.
  */

@@ -9,8 +9,8 @@ import io.quorate.benchmarks.trial.FailoverTrial;
 import io.quorate.benchmarks.trial.OpenLoopClient;
 import io.quorate.benchmarks.trial.TrialRunner;
 import io.quorate.benchmarks.trial.WarmupMode;
+import io.quorate.internal.node.config.Units;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.Level;
 import org.openjdk.jmh.annotations.Param;
@@ -29,9 +29,9 @@ import org.openjdk.jmh.infra.BenchmarkParams;
  * <p>docs/measure/what-is-measured.md#choose-the-fault lists the other faults. Only a commit in a
  * later term ends the time.
  *
- * <p>Expect the election timeout to decide nearly all of it: with timeouts of 50 to 100 ms about
- * 50 ms less half a heartbeat, or 67 ms with {@code election=random}, whose candidates can tie.
- * With {@code evidence=connection} the crash closes the leader's links, and nobody waits. A member
+ * <p>Expect the election timeout to decide nearly all of it: with timeouts of 500 ms to 1 s about
+ * 500 ms, or 670 ms with {@code election=random}, whose candidates can tie.
+ * With {@code detector.link=tcp} the crash closes the leader's links, and nobody waits. A member
  * with {@code storage=memory} restarts with the log object of before.
  *
  * <p>Each member has a thread of its own. On one thread, a pause of the machine would let the
@@ -52,7 +52,7 @@ public class FailoverTimeBenchmark extends LeaderLossBenchmarkBase {
 
     /** How much longer each trial watches for needless elections, before its fault. */
     @Param({"0"})
-    public int calmMs;
+    public String calm;
 
     @Setup(Level.Trial)
     public void start(final BenchmarkParams params) {
@@ -62,7 +62,7 @@ public class FailoverTimeBenchmark extends LeaderLossBenchmarkBase {
         rig = ClusterRig.launch(config, RigCustomizer.forFault(struck));
         final FailoverTrial failover = new FailoverTrial(rig, struck, rate, config.seed());
         path.warm(rig, failover);
-        failover.watchFor(TimeUnit.MILLISECONDS.toNanos(calmMs));
+        failover.watchFor(Units.parseDuration(calm));
         trials = new TrialRunner(failover, params, config.seed());
     }
 

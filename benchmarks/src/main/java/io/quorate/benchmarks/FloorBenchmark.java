@@ -35,7 +35,7 @@ import org.openjdk.jmh.infra.IterationParams;
  * the kernel's segmentation offload.
  *
  * <p>With four {@code legs} the client is on the network too, as {@link CommitThroughputBenchmark}
- * has it by {@code client=network}, and as there {@code driver=own-thread} takes the media driver
+ * has it by {@code client=network}, and {@code driver=own-thread} takes the media driver
  * out of the loop.
  */
 @BenchmarkQuestion("How fast could any three-node majority log over Aeron be?")
@@ -66,6 +66,7 @@ public class FloorBenchmark {
     @Param({"2"})
     public int legs;
 
+    /** With {@code own-thread}, Aeron's media driver has a thread of its own. */
     @Param({"auto"})
     public String driver;
 

@@ -1,6 +1,6 @@
 package io.quorate.benchmarks;
 
-import org.openjdk.jmh.annotations.Param;
+import io.quorate.benchmarks.input.Measures;
 import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.State;
 
@@ -9,22 +9,11 @@ import org.openjdk.jmh.annotations.State;
  * the machine causes no election.
  */
 @State(Scope.Benchmark)
+@Measures(settings = {"election-timeout=1s..2s"})
 public abstract class LoadParams extends ClusterParams {
     /**
      * How long a load runs before it is measured, whichever command starts it. On two slow cores,
      * commits to Chronicle Queue need 12 s to reach their speed, and have half of it after 7 s.
      */
     public static final int WARMUP_SECONDS = 16;
-
-    @Param({"50"})
-    public double heartbeatMs;
-
-    @Param({"1000"})
-    public double electionTimeoutMinMs;
-
-    @Param({"2000"})
-    public double electionTimeoutMaxMs;
-
-    @Param({"inline"})
-    public String threading;
 }

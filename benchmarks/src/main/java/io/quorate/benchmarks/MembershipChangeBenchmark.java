@@ -46,22 +46,11 @@ import org.openjdk.jmh.infra.IterationParams;
 @Fork(5)
 @Warmup(iterations = 0)
 @Measurement(iterations = 20)
-@Measures(traits = Trait.ADDS_MEMBER, ranges = "rate=1.." + OpenLoopClient.RATE_MAX)
+@Measures(settings = {"heartbeat=10ms"},
+        traits = Trait.ADDS_MEMBER, ranges = "rate=1.." + OpenLoopClient.RATE_MAX)
 public class MembershipChangeBenchmark extends ClusterParams {
-    @Param({"10"})
-    public double heartbeatMs;
-
-    @Param({"500"})
-    public double electionTimeoutMinMs;
-
-    @Param({"1000"})
-    public double electionTimeoutMaxMs;
-
     @Param({"1000"})
     public int rate;
-
-    @Param({"inline"})
-    public String threading;
 
     private ClusterRig rig;
     private TrialRunner trials;

@@ -23,7 +23,8 @@ import io.quorate.node.ReadLevel;
 import io.quorate.raft.Configuration;
 import io.quorate.results.Links;
 import io.quorate.results.network.Network;
-import io.quorate.results.run.Spellings;
+import io.quorate.results.run.Parameters;
+import io.quorate.results.run.Quantity;
 import io.quorate.server.client.RemoteCluster;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -43,9 +44,9 @@ public final class ParameterRanges {
     private static final String CROWD = "..25000";       // one address has only so many ports
     private static final int RESPONSE_TIMEOUT_MS = 1000; // a client's default
     /** The ranges of all benchmarks that declare no other, in the form of {@link Measures}. */
-    private static final Map<String, String> USUAL = Spellings.unpack(String.join(" ",
-            "archive=on|off batch=1.. behind=0.. bytes=0.. calmMs=0..60000",
-            "client=in-process|network clientTransport=same|tcp driver=auto|own-thread",
+    private static final Map<String, String> USUAL = Parameters.parse(String.join(" ",
+            "archive=on|off batch=1.. behind=0.. bytes=0..",
+            "client=in-process|network driver=auto|own-thread",
             "entries=0.. mebibytes=0.. megabytes=0.. nodes=1.. rate=1..10000000 sessions=1..",
             "storage=memory|mapped|chronicle terms=1.. touchedMib=128..",
             "clients=1" + CROWD, "idleClients=0" + CROWD,
@@ -88,6 +89,7 @@ public final class ParameterRanges {
             case RIG -> checkRig();
             case NODES -> checkMembers(MemberSettings.parse(settings(), voters()));
             case PROCESSES -> checkProcesses();
+            case SIMULATED -> checkSimulated(MemberSettings.parse(settings(), 3).timing());
             case RUNNING -> checkRunning();
         }
         NetworkFiles.of(params);
@@ -101,6 +103,11 @@ public final class ParameterRanges {
         ranges.forEach(this::within);
         parse("level", label -> ParameterLabels.find("level", label.toLowerCase(Locale.ROOT),
                 ReadLevel.values(), ParameterLabels::of));
+        parse("calm", calm -> require(calm.matches("0|\\d+[mu]?s")
+                && Quantity.millis(calm) <= 60_000, "calm", "a duration up to 60s, such as 500ms"));
+        parse("server", folder -> require(folder.isEmpty()
+                || Files.isRegularFile(Path.of(folder, "bin", "quorate")), "server",
+                "the folder of an unpacked server, which has bin/quorate"));
         parse("dir", dir -> require(Files.isDirectory(TempDataDirectory.parent(dir))
                 && Files.isWritable(TempDataDirectory.parent(dir)), "dir", "a writable directory"));
     }
@@ -113,7 +120,7 @@ public final class ParameterRanges {
     }
 
     private void checkRig() {
-        final RigConfig config = RigConfig.of(benchmark, params);
+        final RigConfig config = RigConfig.of(params);
         checkMembers(config.member());
         parse("warm", WarmupMode::ofLabel);
         parse("cause", ElectionTrial.Cause::ofLabel);
@@ -135,6 +142,14 @@ public final class ParameterRanges {
         final int longest = member.limits().maxCommandLength();
         parse("payload", payload -> require(number("payload") <= longest, "payload",
                 "at most max-command, which is " + longest + " bytes"));
+    }
+
+    private void checkSimulated(final NodeConfig.Timing timing) {
+        within("nodes", benchmark.ranges().get("nodes"));
+        FailoverTrial.requireRoundTripFits(timing, NetworkFiles.of(params), voters());
+        require(timing.electionTimeoutNsMax() > timing.electionTimeoutNsMin()
+                || is("election", "ranked"), Parameters.TIMEOUT,
+                "a range, because equal timeouts split the vote forever in virtual time");
     }
 
     private void checkProcesses() {
@@ -190,7 +205,7 @@ public final class ParameterRanges {
     }
 
     private Map<String, String> settings() {
-        return MemberSettings.of(benchmark, params);
+        return MemberSettings.of(params);
     }
 
     private int voters() {

@@ -1,6 +1,5 @@
 package io.quorate.benchmarks;
 
-import io.quorate.benchmarks.input.Declaration;
 import io.quorate.benchmarks.input.JmhParamsConverter;
 import io.quorate.benchmarks.input.Measures;
 import io.quorate.benchmarks.input.Measures.Trait;
@@ -79,7 +78,7 @@ public class ShardsBenchmark {
 
     /** The round trip between all sites; without a network, between all members. */
     @Param({"0"})
-    public int roundTripMs;
+    public String roundTrip;
 
     @Param({"1024"})
     public int window;
@@ -111,8 +110,7 @@ public class ShardsBenchmark {
         directory = TempDataDirectory.in(TempDataDirectory.parent(""), "shards");
         room = new Semaphore(window);
         writes = ClusterParams.perCall(params, WRITES);
-        ofMembers = MemberSettings.of(Declaration.of(params.getBenchmark()),
-                JmhParamsConverter.of(params));
+        ofMembers = MemberSettings.of(JmhParamsConverter.of(params));
         ofMembers.putAll(DelayingTransportFactory.settings(
                 NetworkFiles.of(JmhParamsConverter.of(params)),
                 ForkSeed.ofThisFork(ForkSeed.DEFAULT_RUN_SEED)));

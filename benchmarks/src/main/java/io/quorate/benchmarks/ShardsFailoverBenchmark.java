@@ -76,7 +76,7 @@ public class ShardsFailoverBenchmark {
 
     /** The round trip between all sites; without a network, between all members. */
     @Param({"0"})
-    public int roundTripMs;
+    public String roundTrip;
 
     @Param({"42"})
     public int seed;

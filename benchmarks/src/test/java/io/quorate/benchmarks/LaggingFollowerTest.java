@@ -190,8 +190,8 @@ class LaggingFollowerTest {
 
     private static BenchmarkParams params(final String benchmark, final Map<String, Object> given) {
         final Map<String, Object> all = new HashMap<>(Map.of("transport", "loopback",
-                "storage", "mapped", "threading", "inline", "payload", PAYLOAD, "heartbeatMs", 50,
-                "electionTimeoutMinMs", 500, "electionTimeoutMaxMs", 1000));
+                "storage", "mapped", "threading", "inline", "payload", PAYLOAD, "heartbeat", "50ms",
+                "election-timeout", "500ms..1s"));
         all.putAll(given);
         final WorkloadParams workload = new WorkloadParams();
         all.forEach((key, value) -> workload.put(key, value.toString(), 0));

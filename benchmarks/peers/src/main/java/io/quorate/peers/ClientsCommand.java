@@ -1,7 +1,6 @@
 package io.quorate.peers;
 
 import io.quorate.benchmarks.cli.BenchmarkCase;
-import io.quorate.benchmarks.cli.JmhStage;
 import io.quorate.peers.PeerClientsBenchmark.Load;
 import io.quorate.port.Durability;
 import io.quorate.results.TextTable;

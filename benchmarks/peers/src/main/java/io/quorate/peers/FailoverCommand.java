@@ -2,7 +2,6 @@ package io.quorate.peers;
 
 import io.quorate.benchmarks.cli.BenchmarkCase;
 import io.quorate.benchmarks.cli.IgnoredOptions;
-import io.quorate.benchmarks.cli.JmhStage;
 import io.quorate.benchmarks.cluster.Fault;
 import io.quorate.benchmarks.process.Host;
 import io.quorate.benchmarks.process.Partition;
@@ -11,6 +10,7 @@ import io.quorate.node.ConfigException;
 import io.quorate.results.Links;
 import io.quorate.results.peers.ComparedSystems;
 import io.quorate.results.peers.FailoverTable;
+import io.quorate.results.run.Parameters;
 import io.quorate.server.cli.BadInputException;
 import io.quorate.server.cli.ExitCode;
 import java.io.IOException;
@@ -144,8 +144,7 @@ final class FailoverCommand extends DeployedComparison<DeployedSystem> {
         final Map<String, String> settings = new HashMap<>(Map.of(
                 FailoverTable.FAULTS, joined(faults, Fault::label),
                 ComparedSystems.REPLACED, String.join(" ", replacements),
-                "heartbeatMs", Integer.toString(heartbeatMs),
-                "electionTimeoutMs", timeoutMs.toString()));
+                Parameters.HEARTBEAT, heartbeatMs + "ms", Parameters.TIMEOUT, timeoutMs + "ms"));
         timeouts.forEach((system, all) -> settings.put(FailoverTable.TIMEOUTS + system.kind(),
                 joined(all.entrySet(), Object::toString)));
         return measure(cases(faults), settings, flags, run -> tables(run) + (loadSeconds > 0 ? ""
@@ -264,7 +263,8 @@ final class FailoverCommand extends DeployedComparison<DeployedSystem> {
     private Map<String, List<String>> timed(final DeployedSystem system,
             final Map<String, Object> own) {
         final Map<String, Object> all = new HashMap<>(own);
-        all.putAll(Map.of("heartbeatMs", heartbeatMs, "electionTimeoutMs", timeoutMs));
+        all.putAll(Map.of(Parameters.HEARTBEAT, heartbeatMs + "ms",
+                Parameters.TIMEOUT, timeoutMs + "ms"));
         return params(system, all);
     }
 

@@ -1,10 +1,10 @@
 package io.quorate.peers;
 
 import io.quorate.benchmarks.cli.BenchmarkCase;
-import io.quorate.benchmarks.cli.JmhStage;
 import io.quorate.peers.adapter.ElectionTiming;
 import io.quorate.port.Durability;
 import io.quorate.results.Links;
+import io.quorate.results.run.Parameters;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -78,8 +78,9 @@ record PeerComparisonPlan(List<PeerKind> kinds, Durability durability, Links lin
         final ElectionTiming timing = setting.timing(kind);
         return PeerRun.caseOf(new JmhStage(kind + ", failovers, " + setting.label(),
                 PeerFailoverBenchmark.class.getName(),
-                params(kind, Map.of("setting", setting.label(), "heartbeatMs", timing.heartbeatMs(),
-                        "electionTimeoutMs", timing.electionTimeoutMs())),
+                params(kind, Map.of("setting", setting.label(),
+                        Parameters.HEARTBEAT, timing.heartbeatMs() + "ms",
+                        Parameters.TIMEOUT, timing.electionTimeoutMs() + "ms")),
                 forks, 0, trials, REST_SECONDS), trials * REST_SECONDS);
     }
 

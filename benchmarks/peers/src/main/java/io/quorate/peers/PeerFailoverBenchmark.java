@@ -7,6 +7,7 @@ import io.quorate.benchmarks.trial.TrialRunner;
 import io.quorate.peers.adapter.ElectionTiming;
 import io.quorate.peers.adapter.PeerSetup;
 import io.quorate.results.run.PeerSeries;
+import io.quorate.results.run.Quantity;
 import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;
@@ -32,17 +33,18 @@ public class PeerFailoverBenchmark extends PeerBenchmarkBase {
     @Param({"kill9"})
     public String fault;
 
-    @Param({"50"})
-    public int heartbeatMs;
+    @Param({"50ms"})
+    public String heartbeat;
 
-    @Param({"500"})
-    public int electionTimeoutMs;
+    @Param({"500ms"})
+    public String electionTimeout;
 
     private TrialRunner trials;
 
     @Setup(Level.Trial)
     public void start(final BenchmarkParams params) {
-        final ElectionTiming timing = new ElectionTiming(heartbeatMs, electionTimeoutMs);
+        final ElectionTiming timing = new ElectionTiming((int) Quantity.millis(heartbeat),
+                (int) Quantity.millis(electionTimeout));
         final PeerSetup config = start(PeerSeries.ONLY_LAYOUT,
                 (level, directory) -> PeerSetup.ofFailover(level, timing, directory));
         final long seed = ForkSeed.ofThisFork(ForkSeed.DEFAULT_RUN_SEED);

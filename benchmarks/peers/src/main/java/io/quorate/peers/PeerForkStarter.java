@@ -84,7 +84,7 @@ record PeerForkStarter(Map<String, String> settings, List<String> ownFlags,
         return PeerKind.builtIn(peer).map(PeerKind::code).orElseGet(() -> external.codeOf(peer));
     }
 
-    /** Forks are known by their numbers, so none may have been added, as by installing etcd. */
+    /** No system or fault may have been added, as by installing etcd. */
     @Override
     public void requireResumable(final InterruptedRun run) {
         SshHostLauncher.requireSameHosts(run, SshHosts.givenFacts());

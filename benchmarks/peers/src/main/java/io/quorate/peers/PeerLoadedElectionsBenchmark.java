@@ -7,6 +7,7 @@ import io.quorate.peers.adapter.MultiProcessPeer;
 import io.quorate.peers.adapter.PeerSetup;
 import io.quorate.results.peers.FailoverTable;
 import io.quorate.results.run.PeerSeries;
+import io.quorate.results.run.Quantity;
 import java.nio.ByteBuffer;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongConsumer;
@@ -36,11 +37,11 @@ public class PeerLoadedElectionsBenchmark extends PeerBenchmarkBase {
     @Param({FailoverTable.UNDER_LOAD})
     public String setting;
 
-    @Param({"50"})
-    public int heartbeatMs;
+    @Param({"50ms"})
+    public String heartbeat;
 
-    @Param({"500"})
-    public int electionTimeoutMs;
+    @Param({"500ms"})
+    public String electionTimeout;
 
     private final LongConsumer onAnswer = this::onAnswer;
     private MultiProcessPeer<?> processes;
@@ -54,7 +55,8 @@ public class PeerLoadedElectionsBenchmark extends PeerBenchmarkBase {
 
     @Setup(Level.Trial)
     public void start() {
-        final ElectionTiming timing = new ElectionTiming(heartbeatMs, electionTimeoutMs);
+        final ElectionTiming timing = new ElectionTiming((int) Quantity.millis(heartbeat),
+                (int) Quantity.millis(electionTimeout));
         final PeerSetup config = start(PeerSeries.ONLY_LAYOUT,
                 (level, directory) -> PeerSetup.ofFailover(level, timing, directory));
         processes = (MultiProcessPeer<?>) cluster;

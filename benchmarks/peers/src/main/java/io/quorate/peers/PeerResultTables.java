@@ -6,17 +6,20 @@ import io.quorate.peers.adapter.ElectionTiming;
 import io.quorate.results.AtomicFileWriter;
 import io.quorate.results.Links;
 import io.quorate.results.TextTable;
-import io.quorate.results.page.Plot;
-import io.quorate.results.page.RunPlotBuilder;
 import io.quorate.results.run.JmhJson;
 import io.quorate.results.run.PeerSeries;
 import io.quorate.results.run.PeerSeries.Figure;
 import io.quorate.results.run.PeerSeries.Statistic;
 import io.quorate.results.run.RecordedRun;
+import io.quorate.results.run.RunView;
 import io.quorate.results.run.Series;
 import io.quorate.results.stats.FigureFormat;
 import io.quorate.results.stats.Quantiles;
 import io.quorate.results.stats.Quantiles.Quantile;
+import io.quorate.results.view.Figures;
+import io.quorate.results.view.Pivot;
+import io.quorate.results.view.PivotPlots;
+import io.quorate.results.view.PivotTables;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -52,13 +55,22 @@ record PeerResultTables(PeerComparisonPlan plan, PeerResults results) {
         if (plan.rates().isEmpty()) {
             return "";
         }
+        final List<io.quorate.results.run.Figure> figures = Figures.of(List.of(run)).stream()
+                .filter(each -> each.params().containsKey("rate") && each.metric()
+                        .equals("latency"))
+                .toList();
         final StringBuilder text = new StringBuilder();
-        for (final Plot plot : new RunPlotBuilder(List.of(run)).byLoad()) {
-            text.append("\nLatency by offered load:\n" + plot.table() + "picture "
-                    + plot.writeSvg(run.path()) + "\n");
+        if (!figures.isEmpty()) {
+            final Pivot pivot = new Pivot(figures, new RunView("rate", List.of(), figures.stream()
+                    .filter(each -> each.statistic().matches("p50|p99"))
+                    .map(each -> each.label()).distinct().toList(), List.of()));
+            text.append("\nLatency by offered load:\n").append(new PivotTables(pivot).text());
+            new PivotPlots(pivot).byMetric().forEach(
+                    plot -> text.append("picture " + plot.writeSvg(run.path()) + "\n"));
         }
         final List<String> drawn = run.series().stream()
-                .filter(series -> series.benchmark().equals(PeerLatencyBenchmark.LATENCIES))
+                .filter(series -> series.params().containsKey("rate")
+                        && series.metric().name().equals("latency"))
                 .map(series -> series.params().get("peer")).toList();
         plan.able().stream().filter(kind -> !drawn.contains(kind.label())).forEach(kind -> text
                 .append(kind + ": no latency by load, because it failed"

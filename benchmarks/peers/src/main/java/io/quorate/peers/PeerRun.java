@@ -1,7 +1,6 @@
 package io.quorate.peers;
 
 import io.quorate.benchmarks.cli.BenchmarkCase;
-import io.quorate.benchmarks.cli.JmhStage;
 import io.quorate.benchmarks.cli.MachineLock;
 import io.quorate.benchmarks.cli.MeasurementPlan;
 import io.quorate.benchmarks.cli.PlanRunner;
@@ -35,7 +34,7 @@ record PeerRun(String name, List<String> commandLine, List<BenchmarkCase> cases,
 
     /** Returns the only case of a stage, whose fork runs for that long once its cluster is up. */
     static BenchmarkCase caseOf(final JmhStage stage, final double runSeconds) {
-        return stage.cases().get(0).describedAs(stage.title(), START_SECONDS + runSeconds);
+        return stage.asCase().describedAs(stage.title(), START_SECONDS + runSeconds);
     }
 
     /** Returns about how many minutes these cases take. */

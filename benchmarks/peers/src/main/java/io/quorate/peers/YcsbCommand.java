@@ -1,12 +1,11 @@
 package io.quorate.peers;
 
 import io.quorate.benchmarks.cli.BenchmarkCase;
-import io.quorate.benchmarks.cli.JmhStage;
-import io.quorate.results.page.Plot;
-import io.quorate.results.page.WorkloadPlot;
 import io.quorate.results.peers.ComparedSystems;
+import io.quorate.results.peers.WorkloadPlot;
 import io.quorate.results.peers.WorkloadTables;
 import io.quorate.results.peers.WorkloadTables.Workload;
+import io.quorate.results.view.Plot;
 import io.quorate.server.cli.BadInputException;
 import java.io.IOException;
 import java.util.ArrayList;

@@ -196,7 +196,7 @@ class DeployedComparisonTest extends PeersCommandLine {
         final List<String> compared = out.toString().lines()
                 .filter(line -> line.matches(".*\\d(/s| us) .*\\d(/s| us) +[\\d.]+")).toList();
         assertEquals(9, compared.size(), out::toString);
-        final HtmlReport report = HtmlReport.of(List.of(latest().run().path()));
+        final HtmlReport report = new HtmlReport(List.of(latest().run()));
         report.write(report.place());
         assertTrue(Files.readString(report.place()).contains("is the floor without replication"));
     }

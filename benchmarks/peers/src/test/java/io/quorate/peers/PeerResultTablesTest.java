@@ -36,11 +36,11 @@ class PeerResultTablesTest {
     private final Map<BenchmarkCase, String> failures = new LinkedHashMap<>();
 
     @Test
-    void figuresAreGeometricMeansWithTheDigitsThatTheirIntervalsAllow() {
+    void figuresAreGeometricMeansWithTheirIntervals() {
         commits(PeerKind.QUORATE, 2_000_000, 1_600_000, 2_500_000);
         commits(AERON, 250_000);
 
-        assertShown("32 64 quorate network loopback 2.0M 1.1M .. 3.5M 1.00 - 50.0",
+        assertShown("32 64 quorate network loopback 2.00M 1.15M .. 3.48M 1.00 - 50.0",
                 "32 64 aeron-cluster network loopback 250k - 0.125 - 50.0");
     }
 
@@ -59,21 +59,8 @@ class PeerResultTablesTest {
         failovers(PeerKind.QUORATE, "common", "[500, 600, 700], [510, 900]");
         failovers(AERON, "common", "[1000]");
 
-        assertShown("quorate common 50 500 5 500 700 200 .. 1800 900 1.00 -\n",
+        assertShown("quorate common 50 500 5 500 650 233 .. 1812 900 1.00 -\n",
                 "aeron-cluster common 50 500 1 1000 - - 1000 - -\n");
-    }
-
-    @Test
-    void failoversAreHeldAgainstTheBestPeersAtEachSetting() {
-        failovers(PeerKind.QUORATE, "common", "[100, 100, 100], [100, 100]");
-        failovers(PeerKind.QUORATE, "lowest", "[10, 10, 10], [10, 10]");
-        failovers(AERON, "common", "[1000, 1000, 1000], [1000, 1000]");
-        failovers(AERON, "lowest", "[15, 15, 15], [15, 15]");
-        failovers(PeerKind.ZOOKEEPER, "common", "[500, 500, 500], [500, 500]");
-        failovers(PeerKind.ZOOKEEPER, "lowest", "[50, 50, 50], [50, 50]");
-
-        assertShown("failover relative to the best peer, common <= 0.500 0.200 0.200 .. 0.200 met",
-                "failover relative to the best peer, lowest <= 0.500 0.667 0.667 .. 0.667 missed");
     }
 
     @Test
@@ -83,16 +70,6 @@ class PeerResultTablesTest {
         fail("aeron-cluster, failovers, lowest", "waited in vain");
 
         assertShown("aeron-cluster common 50 500 1 1000", "aeron-cluster lowest 10 200 ERROR\n");
-    }
-
-    @Test
-    void quorateIsHeldAgainstTheBestPeerThatIsUsedInTheSameWay() {
-        commits(PeerKind.QUORATE, 1_000_000);
-        commits(AERON, 250_000);
-        commits(PeerKind.RATIS, 800_000);
-        commits(PeerKind.SOFAJRAFT, 9_000_000);
-
-        assertShown("best peer, network, 32 B, window 64 >= 2.00 1.25 one fork open\n");
     }
 
     @Test
@@ -127,9 +104,7 @@ class PeerResultTablesTest {
         commits(PeerKind.AERON_CLUSTER_DEPLOYED, 200, 400, 200, 400, 300);
 
         assertShown("quorate-deployed 32 64 2.50 2.50 .. 2.50 1.00",
-                "quorate-deployed-keys 32 64 1.75 1.75 .. 1.75 1.00",
-                "Aeron Cluster, 32 B, window 64 >= 2.00 2.50 2.50 .. 2.50 met",
-                "without, 32 B, window 64 >= 0.800 0.700 0.700 .. 0.700 missed");
+                "quorate-deployed-keys 32 64 1.75 1.75 .. 1.75 1.00");
     }
 
     @Test

@@ -50,10 +50,10 @@ class PeersCommandTest extends PeersCommandLine {
         assertTrue(run.series().stream().map(Series::benchmark).toList()
                 .containsAll(List.of(PeerSeries.COMMITS, PeerSeries.LATENCIES)),
                 run.series().toString());
-        assertEquals(Set.of("common 50 500", "lowest 10 50"), run.trials().stream()
+        assertEquals(Set.of("common 50ms 500ms", "lowest 10ms 50ms"), run.trials().stream()
                 .map(trial -> trial.params().get("setting") + " "
-                        + trial.params().get("heartbeatMs") + " "
-                        + trial.params().get("electionTimeoutMs")).collect(Collectors.toSet()));
+                        + trial.params().get("heartbeat") + " "
+                        + trial.params().get("election-timeout")).collect(Collectors.toSet()));
     }
 
     /** The first time the program of a user's system ends at once; the second time it works. */

@@ -2,7 +2,9 @@ package io.quorate.results;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /** One line of comma-separated values after RFC 4180; a cell holds no line break. */
 public final class Csv {
@@ -45,5 +47,13 @@ public final class Csv {
         }
         cells.add(cell.toString());
         return cells;
+    }
+
+    /** Reads lines, of which the first names the columns. */
+    public static List<Map<String, String>> read(final String text) {
+        final List<List<String>> lines = text.lines().map(Csv::split).toList();
+        return lines.stream().skip(1).map(cells -> IntStream.range(0, lines.getFirst().size())
+                .boxed().collect(Collectors.toMap(lines.getFirst()::get,
+                        i -> i < cells.size() ? cells.get(i) : ""))).toList();
     }
 }

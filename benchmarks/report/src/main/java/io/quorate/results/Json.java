@@ -1,14 +1,9 @@
 package io.quorate.results;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import java.io.File;
-import java.io.FileNotFoundException;
-import java.io.FileOutputStream;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Optional;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.StreamReadFeature;
 import tools.jackson.core.type.TypeReference;
@@ -23,7 +18,6 @@ import tools.jackson.databind.json.JsonMapper;
  * Reads and writes the JSON files of a run; a file that cannot be read is named in one sentence.
  */
 public final class Json {
-    private static final File FULL_DEVICE = new File("/dev/full");
     /** With the defaults under which earlier releases wrote and read their runs. */
     private static final ObjectMapper MAPPER = JsonMapper.builderWithJackson2Defaults()
             .propertyNamingStrategy(PropertyNamingStrategies.SNAKE_CASE)
@@ -81,7 +75,7 @@ public final class Json {
 
     /** Describes an I/O failure for the user, with a remedy if one is known. */
     public static String reason(final IOException e) {
-        if (isDiskFull(e)) {
+        if (String.valueOf(e.getMessage()).matches(".*(No space left|quota exceeded).*")) {
             return "no space left on the disk; free some space and run the command again (add"
                     + " --resume to continue an interrupted run)";
         }
@@ -91,27 +85,5 @@ public final class Json {
 
     private static String where(final JacksonException e) {
         return e.getLocation() == null ? "" : "line " + e.getLocation().getLineNr() + ": ";
-    }
-
-    /** Recognizes a full disk in every language: the JDK passes on the C library's text. */
-    private static boolean isDiskFull(final IOException error) {
-        final String text = String.valueOf(error.getMessage());
-        return text.matches(".*(No space left|quota exceeded).*")
-                || diskFullText().filter(text::contains).isPresent();
-    }
-
-    /** Learns the local text for a full disk, by a write to a device that always fails with it. */
-    private static Optional<String> diskFullText() {
-        if (!FULL_DEVICE.exists()) {
-            return Optional.empty();
-        }
-        try (OutputStream device = new FileOutputStream(FULL_DEVICE)) {
-            device.write(0);
-            return Optional.empty();
-        } catch (final FileNotFoundException notOpened) {
-            return Optional.empty();
-        } catch (final IOException e) {
-            return Optional.ofNullable(e.getMessage());
-        }
     }
 }

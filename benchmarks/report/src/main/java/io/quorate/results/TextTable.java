@@ -5,8 +5,12 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * The one aligned table that every command prints.
@@ -20,6 +24,7 @@ import java.util.regex.Pattern;
 public final class TextTable {
     private static final String GAP = "  ";
     private static final Pattern RULE = Pattern.compile("-+(" + GAP + "-+)*");
+    private static final Pattern LATEX = Pattern.compile("[\\\\{}$&#%_~^<>|\\[*]");
     private static final Pattern COLUMN = Pattern.compile("-+");
 
     private final List<String> headings = new ArrayList<>();
@@ -93,6 +98,42 @@ public final class TextTable {
         out.append('|');
         cells.forEach(cell -> out.append(' ').append(cell.replace("|", "\\|")).append(" |"));
         out.append('\n');
+    }
+
+    /** Formats the table as a {@code tabular} of LaTeX, with the rules of the package booktabs. */
+    public String latex() {
+        final Function<List<String>, String> line = cells -> cells.stream()
+                .map(cell -> escapeLatex(cell).replaceAll("(?<=[\\dkMG]) to (?=\\d)", "--"))
+                .collect(Collectors.joining(" & ", "  ", " \\\\\n"));
+        return "\\begin{tabular}{"
+                + rightAligned.stream().map(right -> right ? "r" : "l")
+                        .collect(Collectors.joining())
+                + "}\n  \\toprule\n" + line.apply(headings) + "  \\midrule\n"
+                + rows.stream().map(line).collect(Collectors.joining())
+                + "  \\bottomrule\n\\end{tabular}\n";
+    }
+
+    /** Escapes a text so that LaTeX prints it as it is. */
+    public static String escapeLatex(final String text) {
+        return LATEX.matcher(text).replaceAll(found -> Matcher.quoteReplacement(
+                switch (found.group()) {
+                    case "\\" -> "\\textbackslash{}";
+                    case "~", "^" -> "\\" + found.group() + "{}";
+                    case "<", ">", "|" -> "$" + found.group() + "$";
+                    case "[", "*" -> "{" + found.group() + "}";
+                    default -> "\\" + found.group();
+                }));
+    }
+
+    /** Formats the table as CSV. */
+    public String csv() {
+        return Stream.concat(Stream.of(headings), rows.stream())
+                .map(cells -> Csv.join(cells) + "\n").collect(Collectors.joining());
+    }
+
+    /** Returns the length of the table's longest line on a terminal. */
+    public int width() {
+        return IntStream.of(widths()).sum() + GAP.length() * (headings.size() - 1);
     }
 
     /** Parses all printed tables in a text into rows, whose cells are keyed by their headings. */

@@ -5,10 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.quorate.results.election.SweepCell;
 import io.quorate.results.host.Environment;
 import io.quorate.results.page.HtmlReport;
-import io.quorate.results.page.Sweep;
 import io.quorate.results.run.InterruptedRun;
 import io.quorate.results.run.Measure;
 import io.quorate.results.run.PendingFork;
@@ -154,7 +152,7 @@ class DiskFullErrorsTest {
         final Path page = Files.writeString(run.resolve("report.html"), "the old one");
         fill(next(page));
 
-        assertSaysSo(page, () -> HtmlReport.of(List.of(run)).write(page));
+        assertSaysSo(page, () -> new HtmlReport(List.of(RecordedRun.open(run))).write(page));
         assertEquals("the old one", Files.readString(page));
         assertFalse(Files.exists(next(page)));
     }
@@ -166,18 +164,6 @@ class DiskFullErrorsTest {
         final Environment environment =
                 new Environment(Map.of("cpu", Map.of("logical_count", "2")));
         assertSaysSo(file, () -> environment.write(results));
-    }
-
-    @Test
-    void aCellOfASweepThatDoesNotFitIsNotKept() throws IOException {
-        final Sweep sweep = Sweep.open(results);
-        final Path file = results.resolve(Sweep.FILE);
-        Files.delete(file);
-        fill(file);
-        final SweepCell cell =
-                new SweepCell("real", 3, 10, 50, 100, 30, 70, 90, 95, 71, Double.NaN, Double.NaN);
-        assertSaysSo(file, () -> sweep.add(cell));
-        assertFalse(sweep.has(cell.key()));
     }
 
     @Test

@@ -1,10 +1,11 @@
 package io.quorate.benchmarks.cli;
 
 import io.quorate.benchmarks.input.Declaration;
-import io.quorate.benchmarks.input.MemberSettings;
+import io.quorate.benchmarks.input.JmhParamsConverter;
 import io.quorate.benchmarks.input.Members;
-import io.quorate.results.run.Spellings;
-import java.util.Collection;
+import io.quorate.benchmarks.input.SettingsInForce;
+import io.quorate.results.run.ForkLedger;
+import io.quorate.results.run.Parameters;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -12,6 +13,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.openjdk.jmh.annotations.Mode;
 import org.openjdk.jmh.runner.BenchmarkListEntry;
@@ -19,72 +21,66 @@ import org.openjdk.jmh.runner.Defaults;
 import org.openjdk.jmh.runner.options.ChainedOptionsBuilder;
 import org.openjdk.jmh.runner.options.Options;
 import org.openjdk.jmh.runner.options.OptionsBuilder;
+import org.openjdk.jmh.runner.options.ProfilerConfig;
 import org.openjdk.jmh.runner.options.TimeValue;
 
 /**
  * One benchmark with one value for each of its parameters: what a fork runs.
  *
- * @param title      what it measures, for the line of progress
- * @param params     all of the benchmark's parameters, and further settings of its members
- * @param options    JMH's other options, such as iterations and profilers
- * @param forks      how many JVMs run it
- * @param iterations of one fork, those of the warm-up included
- * @param seconds    about how long one fork takes
+ * @param title   what it measures, for the line of progress
+ * @param params  those in force, with the settings of its members
+ * @param rules   what was given in place of some of them, such as {@code 5..10 heartbeats}
+ * @param options JMH's other options. They have a value for the forks and all iterations
+ * @param seconds about how long one fork takes
  */
 public record BenchmarkCase(String title, BenchmarkListEntry benchmark,
-        SortedMap<String, String> params, Options options, int forks, int iterations,
+        SortedMap<String, String> params, Map<String, String> rules, Options options,
         double seconds) {
     /** About how long a trial takes, if nothing better is known. */
     private static final double TRIAL_SECONDS = 0.5;
     /** Of a JVM and its cluster. */
-    static final double START_SECONDS = 2;
+    private static final double START_SECONDS = 2;
     private static final double START_SECONDS_OF_PROCESSES = 20;
 
-    /** Returns a case for each benchmark that the options select, and each combination. */
-    static List<BenchmarkCase> of(final Options options, final GivenParameters given) {
-        return of(BenchmarkCatalogue.matching(options.getIncludes(), options.getExcludes()),
-                options, given);
-    }
-
-    /** Returns a case for each of these benchmarks, and each combination of its parameters. */
-    static List<BenchmarkCase> of(final Collection<BenchmarkListEntry> benchmarks,
-            final Options options, final GivenParameters given) {
-        final Map<String, BenchmarkListEntry> byName = new LinkedHashMap<>();   // one for all modes
-        benchmarks.forEach(entry -> byName.putIfAbsent(entry.getUsername(), entry));
-        return byName.values().stream().flatMap(entry -> given.combinations(entry).stream()
-                .map(params -> of(entry, params, options))).toList();
-    }
-
-    private static BenchmarkCase of(final BenchmarkListEntry entry,
-            final SortedMap<String, String> params, final Options options) {
-        final int warmups = options.getWarmupIterations()
-                .orElse(entry.getWarmupIterations().orElse(Defaults.WARMUP_ITERATIONS));
-        final int measured = options.getMeasurementIterations()
-                .orElse(entry.getMeasurementIterations().orElse(Defaults.MEASUREMENT_ITERATIONS));
-        final double seconds = entry.getMode() == Mode.SingleShotTime
-                ? (warmups + measured) * trialSeconds(entry)
-                : warmups * seconds(options.getWarmupTime()
+    /** Returns a case for each combination of a benchmark's parameters. */
+    public static List<BenchmarkCase> of(final BenchmarkListEntry entry, final Options typed,
+            final Map<String, List<String>> given) {
+        final Options options = new OptionsBuilder().parent(typed)
+                .forks(typed.getForkCount()
+                        .orElse(entry.getForks().orElse(Defaults.MEASUREMENT_FORKS)))
+                .warmupIterations(typed.getWarmupIterations()
+                        .orElse(entry.getWarmupIterations().orElse(Defaults.WARMUP_ITERATIONS)))
+                .measurementIterations(typed.getMeasurementIterations().orElse(
+                        entry.getMeasurementIterations().orElse(Defaults.MEASUREMENT_ITERATIONS)))
+                .warmupTime(typed.getWarmupTime()
                         .orElse(entry.getWarmupTime().orElse(Defaults.WARMUP_TIME)))
-                        + measured * seconds(options.getMeasurementTime().orElse(
-                                entry.getMeasurementTime().orElse(Defaults.MEASUREMENT_TIME)));
-        return new BenchmarkCase(BenchmarkCatalogue.shortName(entry), entry, params, options,
-                options.getForkCount().orElse(entry.getForks().orElse(Defaults.MEASUREMENT_FORKS)),
-                warmups + measured, startSeconds(entry) + seconds);
+                .measurementTime(typed.getMeasurementTime()
+                        .orElse(entry.getMeasurementTime().orElse(Defaults.MEASUREMENT_TIME)))
+                .build();
+        final Declaration declared = Declaration.of(entry.getUsername());
+        return GivenParameters.combinations(entry, given).stream().map(one -> {
+            final SortedMap<String, String> params = SettingsInForce.of(declared, one);
+            final Map<String, String> rules = new TreeMap<>(one);
+            rules.entrySet().removeIf(each -> !params.containsKey(each.getKey())
+                    || params.get(each.getKey()).equals(Parameters.OFF)
+                    || !SettingsInForce.isRule(each.getKey(), each.getValue()));
+            return new BenchmarkCase(declared.name(), entry, params, rules, options, 0).timed();
+        }).toList();
     }
 
-    /** Estimates how long a fork takes to start and to end its cluster. */
-    static double startSeconds(final BenchmarkListEntry entry) {
-        return Declaration.of(entry.getUsername()).members() == Members.PROCESSES
-                ? START_SECONDS_OF_PROCESSES : START_SECONDS;
+    private BenchmarkCase timed() {
+        final double trial = declaration().trialSeconds();
+        final double start = declaration().members() == Members.PROCESSES
+                ? START_SECONDS_OF_PROCESSES
+                : declaration().members() == Members.SIMULATED ? 0 : START_SECONDS;
+        return describedAs(title, start + (isOfTrials()
+                ? iterations() * (trial == 0 ? TRIAL_SECONDS : trial)
+                : warmups() * seconds(options.getWarmupTime().get())
+                        + (iterations() - warmups()) * seconds(options.getMeasurementTime()
+                                .get())));
     }
 
-    /** Estimates how long one trial of a single-shot benchmark takes. */
-    static double trialSeconds(final BenchmarkListEntry entry) {
-        final double declared = Declaration.of(entry.getUsername()).trialSeconds();
-        return declared == 0 ? TRIAL_SECONDS : declared;
-    }
-
-    static double seconds(final TimeValue time) {
+    private static double seconds(final TimeValue time) {
         return time.convertTo(TimeUnit.MILLISECONDS) / 1e3;
     }
 
@@ -93,81 +89,88 @@ public record BenchmarkCase(String title, BenchmarkListEntry benchmark,
         return benchmark.getUsername() + " " + params;
     }
 
+    /** Returns how many JVMs run it. */
+    public int forks() {
+        return options.getForkCount().get();
+    }
+
+    /** Returns the iterations of one fork, with those of the warm-up. */
+    int iterations() {
+        return warmups() + options.getMeasurementIterations().get();
+    }
+
+    int warmups() {
+        return options.getWarmupIterations().get();
+    }
+
+    /** Describes how a fork measures. Only forks that agree in this may be combined. */
+    String method() {
+        return Stream.concat(Stream.of(options.getWarmupIterations(), options.getWarmupTime(),
+                options.getMeasurementIterations(), options.getMeasurementTime(),
+                options.getThreads(), options.getMeasurementBatchSize(), options.getJvmArgs(),
+                options.getOperationsPerInvocation(), options.getJvmArgsPrepend(),
+                options.getJvmArgsAppend(), options.shouldDoGC())
+                .map(option -> option.hasValue() ? option.get().toString() : "-"),
+                Stream.concat(options.getBenchModes().stream().map(Mode::shortLabel),
+                        options.getProfilers().stream().map(ProfilerConfig::getKlass)))
+                .collect(Collectors.joining(", "));
+    }
+
+    /** Returns whether a recorded fork has measured this case. */
+    boolean isMeasuredBy(final ForkLedger.Fork fork) {
+        return fork.benchmark().equals(benchmark.getUsername()) && fork.params().equals(params)
+                && fork.iterations().equals(method());
+    }
+
     /** Returns a copy with another title and another estimate of a fork's time. */
     public BenchmarkCase describedAs(final String otherTitle, final double otherSeconds) {
-        return new BenchmarkCase(otherTitle, benchmark, params, options, forks, iterations,
-                otherSeconds);
+        return new BenchmarkCase(otherTitle, benchmark, params, rules, options, otherSeconds);
     }
 
     Declaration declaration() {
         return Declaration.of(benchmark.getUsername());
     }
 
-    /** Returns the settings of its members, with the benchmark's defaults; none without members. */
-    SortedMap<String, String> settings() {
-        return declaration().members().takeSettings() ? MemberSettings.of(declaration(), params)
-                : new TreeMap<>();
+    /** Returns the parameters as they were given, with a rule in place of its result. */
+    Map<String, String> shown() {
+        final Map<String, String> shown = new TreeMap<>(params);
+        shown.putAll(rules);
+        return shown;
     }
 
-    /** Returns the settings for which the benchmark has no field. */
-    SortedMap<String, String> furtherSettings() {
-        final SortedMap<String, String> further = new TreeMap<>(params);
-        further.keySet().removeAll(BenchmarkCatalogue.defaults(benchmark).keySet());
-        return further;
-    }
-
-    /** Returns the parameters as JMH takes them: the further settings are all in one. */
+    /** Returns the values of the benchmark's fields. */
     Map<String, String> paramsOfJmh() {
-        final Map<String, String> ofJmh = new TreeMap<>(params);
+        final Map<String, String> settings = new TreeMap<>(params);
+        final Map<String, String> fields = new TreeMap<>();
+        benchmark.getParams().orElse(Map.of()).keySet().forEach(field -> fields.put(field,
+                settings.remove(JmhParamsConverter.nameOf(benchmark.getUsername(), field))));
         if (declaration().members().takeSettings()) {
-            ofJmh.keySet().removeAll(furtherSettings().keySet());
-            ofJmh.put(Spellings.SETTINGS, Spellings.pack(furtherSettings()));
+            fields.put(JmhParamsConverter.SETTINGS, Parameters.text(settings));
         }
-        return ofJmh;
+        return fields;
     }
 
-    /** Returns a copy with another value of a parameter; itself if it does not take that one. */
+    /** Returns a copy with another value of a parameter; itself if it does not have that one. */
     BenchmarkCase with(final String name, final String value) {
-        final Map<String, List<String>> change = Map.of(name, List.of(value));
-        return with(GivenParameters.of(change).over(params(List.of(this)).get(0))
-                .combinations(benchmark).get(0));
-    }
-
-    BenchmarkCase with(final SortedMap<String, String> others) {
-        return new BenchmarkCase(title, benchmark, others, options, forks, iterations, seconds);
+        final SortedMap<String, String> others = new TreeMap<>(params);
+        others.replace(name, value);
+        return new BenchmarkCase(title, benchmark, others, rules, options, seconds);
     }
 
     BenchmarkCase with(final ChainedOptionsBuilder change) {
-        return new BenchmarkCase(title, benchmark, params, change.parent(options).build(), forks,
-                iterations, seconds);
-    }
-
-    /** Returns a copy that leaves out these further settings. */
-    BenchmarkCase without(final Collection<String> names) {
-        final SortedMap<String, String> rest = new TreeMap<>(params);
-        rest.keySet().removeAll(names);
-        return with(rest);
+        return new BenchmarkCase(title, benchmark, params, rules, change.parent(options).build(),
+                seconds);
     }
 
     /** Returns the cases in their order, but only the first of those with equal parameters. */
-    static List<BenchmarkCase> distinct(final Stream<BenchmarkCase> cases) {
+    static List<BenchmarkCase> distinct(final List<BenchmarkCase> cases) {
         final Map<String, BenchmarkCase> distinct = new LinkedHashMap<>();
         cases.forEach(each -> distinct.putIfAbsent(each.id(), each));
         return List.copyOf(distinct.values());
     }
 
-    int warmups() {
-        return options.getWarmupIterations()
-                .orElse(benchmark.getWarmupIterations().orElse(Defaults.WARMUP_ITERATIONS));
-    }
-
-    /** Returns the parameters of each case, in the form in which JMH has them. */
-    static List<SortedMap<String, List<String>>> params(final List<BenchmarkCase> cases) {
-        return cases.stream().map(each -> {
-            final SortedMap<String, List<String>> params = new TreeMap<>();
-            each.params.forEach((name, value) -> params.put(name, List.of(value)));
-            return params;
-        }).toList();
+    static List<? extends Map<String, String>> params(final List<BenchmarkCase> cases) {
+        return cases.stream().map(BenchmarkCase::params).toList();
     }
 
     /** Returns whether an iteration is a single trial, which takes as long as it takes. */
@@ -178,8 +181,9 @@ public record BenchmarkCase(String title, BenchmarkListEntry benchmark,
 
     /** Returns the options for one fork of this case alone. */
     Options ofOneFork() {
+        final String name = Pattern.quote(benchmark.getUsername());
         final ChainedOptionsBuilder fork = new OptionsBuilder().parent(options).forks(1)
-                .warmupForks(0).exclude("^(?!" + Pattern.quote(benchmark.getUsername()) + "$)");
+                .warmupForks(0).include(name).exclude("^(?!" + name + "$)");
         paramsOfJmh().forEach(fork::param);
         return fork.build();
     }

@@ -1,14 +1,16 @@
 package io.quorate.benchmarks.cli;
 
 import io.quorate.benchmarks.ParameterRanges;
+import io.quorate.benchmarks.input.Declaration;
+import io.quorate.benchmarks.input.JmhParamsConverter;
 import io.quorate.benchmarks.input.Members;
 import io.quorate.results.Links;
 import io.quorate.results.compare.NetworkSetup;
 import io.quorate.results.run.Series;
-import io.quorate.results.run.Spellings;
 import io.quorate.server.cli.BadInputException;
 import java.lang.reflect.Field;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -16,6 +18,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.regex.PatternSyntaxException;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.openjdk.jmh.annotations.Param;
@@ -25,7 +28,7 @@ import org.openjdk.jmh.runner.format.OutputFormatFactory;
 import org.openjdk.jmh.runner.options.VerboseMode;
 
 /** Finds the benchmarks in this jar, and checks their parameters. */
-final class BenchmarkCatalogue {
+public final class BenchmarkCatalogue {
     private static final int LONGEST_FILE_NAME = 255;
     private static final List<String> ALL = List.of(".*");
 
@@ -33,11 +36,23 @@ final class BenchmarkCatalogue {
     }
 
     /** The benchmarks whose full names match one of the patterns; all for an empty list. */
-    public static Set<BenchmarkListEntry> matching(final List<String> includes,
+    public static List<BenchmarkListEntry> matching(final List<String> includes,
             final List<String> excludes) {
-        return BenchmarkList.defaultList().find(
-                OutputFormatFactory.createFormatInstance(System.out, VerboseMode.SILENT),
-                includes.isEmpty() ? ALL : includes, excludes);
+        final Set<String> names = new HashSet<>();       // one entry stands for all modes
+        try {
+            return BenchmarkList.defaultList().find(
+                    OutputFormatFactory.createFormatInstance(System.out, VerboseMode.SILENT),
+                    includes.isEmpty() ? ALL : includes, excludes).stream()
+                    .filter(entry -> names.add(entry.getUsername())).toList();
+        } catch (final PatternSyntaxException e) {
+            throw new BadInputException(e.getPattern() + " is not a regular expression: "
+                    + e.getDescription() + "; \"quorate list\" shows the benchmarks", e);
+        }
+    }
+
+    /** Returns the name of a benchmark's class for people, such as {@code FailoverTime}. */
+    static String className(final BenchmarkListEntry benchmark) {
+        return benchmark.getUserClassQName().replaceAll(".*\\.|Benchmark$", "");
     }
 
     /** A benchmark's name for people, such as {@code FailoverTime.failover}. */
@@ -56,7 +71,12 @@ final class BenchmarkCatalogue {
     static SortedMap<String, List<String>> defaults(final BenchmarkListEntry benchmark) {
         final SortedMap<String, List<String>> defaults = new TreeMap<>();
         benchmark.getParams().orElse(Map.of())
-                .forEach((name, values) -> defaults.put(name, List.of(values)));
+                .forEach((field, values) -> defaults.put(
+                        JmhParamsConverter.nameOf(benchmark.getUsername(), field),
+                        List.of(values)));
+        if (Declaration.of(benchmark.getUsername()).members().takeSettings()) {
+            defaults.remove(JmhParamsConverter.SETTINGS);
+        }
         return defaults;
     }
 
@@ -64,38 +84,20 @@ final class BenchmarkCatalogue {
      * Returns the settings of a run: the parameters that have the same single value in all its
      * benchmarks, and the network set-ups that they use.
      */
-    static SortedMap<String, String> common(final List<SortedMap<String, List<String>>> all) {
-        final SortedMap<String, String> common = new TreeMap<>();
-        all.get(0).forEach((name, values) -> {
-            if (values.size() == 1
-                    && all.stream().allMatch(params -> values.equals(params.get(name)))) {
-                common.put(name, values.get(0));
-            }
-        });
-        common.putAll(NetworkSetup.settings(all.stream()
-                .flatMap(params -> combinations(params).stream())
-                .flatMap(params -> NetworkSetup.of(params).stream()).toList()));
+    static SortedMap<String, String> common(final List<? extends Map<String, String>> all) {
+        final SortedMap<String, String> common = new TreeMap<>(all.getFirst());
+        all.forEach(params -> common.entrySet().retainAll(params.entrySet()));
+        common.putAll(NetworkSetup.settings(
+                all.stream().flatMap(params -> NetworkSetup.of(params).stream()).toList()));
         if (common.containsKey("cluster")) {
             common.put(Links.KEY, "external");           // its own file has the other settings
         }
         return common;
     }
 
-    /** Refuses the first of these cases that cannot run, before anything is started. */
-    static void check(final List<BenchmarkCase> cases) {
-        for (final BenchmarkCase each : cases) {
-            checkOptions(each);
-            whyNot(each).ifPresent(why -> {
-                throw new BadInputException(why);
-            });
-        }
-    }
-
     /** Returns why a case cannot run with its parameters; empty if it can. */
     static Optional<String> whyNot(final BenchmarkCase each) {
         try {
-            each.furtherSettings().forEach((name, value) -> GivenParameters
-                    .requireTaken(List.of(each.benchmark()), Map.of(name, List.of(value))));
             checkNumbers(each.benchmark(), each.params());
             ParameterRanges.check(each.benchmark().getUsername(), each.params());
             return Optional.empty();
@@ -165,7 +167,7 @@ final class BenchmarkCatalogue {
 
     /** All combinations of the values, in JMH's order. */
     static List<Map<String, String>> combinations(final Map<String, List<String>> params) {
-        List<Map<String, String>> combinations = List.of(Map.of());
+        List<Map<String, String>> combinations = List.of(new TreeMap<>());
         for (final Map.Entry<String, List<String>> param : params.entrySet()) {
             final List<Map<String, String>> longer = new ArrayList<>();
             for (final Map<String, String> combination : combinations) {
@@ -178,23 +180,5 @@ final class BenchmarkCatalogue {
             combinations = longer;
         }
         return combinations;
-    }
-
-    /**
-     * Parses the values of {@code -p}.
-     *
-     * @throws BadInputException if one is not {@code KEY=V1,V2}
-     */
-    static Map<String, List<String>> parse(final List<String> params) {
-        final Map<String, List<String>> typed = new TreeMap<>();
-        for (final String param : params) {
-            if (!param.matches("[\\w.-]+=[^,]+(,[^,]+)*")) {
-                throw new BadInputException("-p " + param + " is not KEY=VALUES; for example: -p"
-                        + " window=1,64");
-            }
-            final String[] words = Spellings.withoutInnerCommas(param).split("=", 2);
-            typed.put(words[0], List.of(words[1].split(",", -1)));
-        }
-        return typed;
     }
 }

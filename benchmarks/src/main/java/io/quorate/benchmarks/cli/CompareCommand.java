@@ -63,6 +63,7 @@ import picocli.CommandLine.Parameters;
 
         Examples:
           quorate compare raft-default raft-fast
+          quorate compare -p storage=chronicle,mapped --benchmark commits
           quorate compare mine.properties tuned.properties
           quorate compare heartbeat=10ms heartbeat=25ms --ab-forks 4 --md
           quorate compare jvm= 'jvm=-XX:+UseZGC -Xmx1g'
@@ -71,6 +72,7 @@ import picocli.CommandLine.Parameters;
           quorate compare main HEAD --benchmark CommitThroughput -p window=1,1024 -i 3 -r 1s
           quorate compare security=off security=required --benchmark DeployedCommits --hosts a,b,c
           quorate compare main HEAD --headline 'failover p50,throughput'
+          quorate compare main HEAD --within 10%%
           quorate compare results/runs/A results/runs/latest --fail-on slower""")
 final class CompareCommand extends Verb {
     private static final String RESUME = "--resume";
@@ -96,8 +98,7 @@ final class CompareCommand extends Verb {
     private List<String> headlines = List.of();
 
     @Option(names = "--config", paramLabel = "PRESET",
-            description = "The configuration for all builds; default: raft-default, or each"
-            + " benchmark's own defaults with --benchmark.")
+            description = "The configuration for all builds; default: each benchmark's own.")
     private String config;
 
     @Mixin
@@ -147,15 +148,24 @@ final class CompareCommand extends Verb {
             + " the given verdict: ${COMPLETION-CANDIDATES}.")
     private FailOn failOn;
 
-    @Parameters(arity = "2..*", paramLabel = "A B",
+    @Option(names = "--within", paramLabel = "PERCENT",
+            description = "Exits with code 1 unless each headline's interval shows that B is at"
+            + " most that much worse.")
+    private String within;
+
+    @Parameters(arity = "0..*", paramLabel = "A B",
             description = "The sides to compare: configurations, builds or recorded runs.")
-    private List<String> sides;
+    private List<String> sides = List.of();
 
     private List<ComparedBuild> builds = List.of();
 
     @Override
     public Integer call() {
         final Comparison.Options options = options();    // throws before anything is measured
+        if (within != null && !within.matches("\\d{1,2}(\\.\\d+)?%?")) {
+            throw new BadInputException("--within must be a percentage such as 10%, not " + within);
+        }
+        sides = sides();
         final boolean hasHosts = hosts.count() > 0;
         if (budget == null && !spec.commandLine().getParseResult().hasMatchedOption("-f")) {
             budget = BUDGET;
@@ -174,8 +184,8 @@ final class CompareCommand extends Verb {
         if (folders != 0) {
             noteIgnoredFormats();
             IgnoredOptions.noteAllBut(spec, "with recorded runs, which are only read", "A B",
-                    "--effect", "--headline", "--allow-different", "--fail-on", "--all", "--json",
-                    "--csv", "--md");
+                    "--effect", "--headline", "--allow-different", "--fail-on", "--within", "--all",
+                    "--json", "--csv", "--md");
             return compare(sides.stream().map(Path::of).toList(), options);
         }
         if (hasHosts && !stages.hasBenchmark() && sides.stream().noneMatch(MemberFile::isOne)) {
@@ -193,9 +203,17 @@ final class CompareCommand extends Verb {
             IgnoredOptions.note(spec, "with configurations, because it applies only to builds",
                     "--config");
         }
-        plan.notes().forEach(note -> spec.commandLine().getErr().println("note: " + note));
+        plan.notes().forEach(note -> NarrowText.note(spec.commandLine().getErr(), note));
         spec.commandLine().getErr().flush();
         return compareMeasured(run(plan), options);
+    }
+
+    private List<String> sides() {
+        if (sides.size() == 1) {
+            throw new BadInputException("there is nothing to compare " + sides.getFirst()
+                    + " with; name a second side");
+        }
+        return sides.isEmpty() ? stages.takeSides() : sides;
     }
 
     private void noteIgnoredFormats() {
@@ -231,6 +249,7 @@ final class CompareCommand extends Verb {
                 ComparisonSummary.sentences(comparison).lines().forEach(err::println);
             }
             fails |= fails(comparison);
+            fails |= isNotShownWithin(comparison);
         }
         out().flush();
         return fails ? ExitCode.FAILED : ExitCode.OK;
@@ -276,20 +295,15 @@ final class CompareCommand extends Verb {
     /** Checks the input, and builds what is compared. */
     MeasurementPlan plan(final PlanResolver resolver) {
         if (forks < 2) {
-            throw new BadInputException("--ab-forks must be 2 or more, because a single fork cannot"
+            throw new BadInputException("compare needs 2 or more forks, because a single one cannot"
                     + " show how much results vary between JVMs");
         }
         final Duration limit = budget == null ? MeasurementPlan.UNLIMITED : Durations.parse(budget);
-        final ComparisonRoundPlan round = stages.stages(sides);
+        sides = sides();
         final List<ParameterPreset> presets = named();
-        final List<PlanResolver.Side> asked = round.of(presets, forks, seed);
-        if (!builds.isEmpty()) {
-            new PlanResolver(hosts, typed()).resolve(asked);     // refuses before any is built
-            builds.forEach(this::prepare);
-        }
-        final OlderBuilds older = new OlderBuilds(builds, resolver::note);
-        final List<List<BenchmarkCase>> cases =
-                resolver.resolve(older.restrict(asked, round.typed().keySet()));
+        final List<List<BenchmarkCase>> cases = resolver.resolve(stages.cases(presets,
+                sides.stream().anyMatch(MemberFile::isOne), forks, seed, resolver::note));
+        builds.forEach(build -> prepare(build, cases.getFirst()));
         requireFair(presets, cases);
         final List<MeasurementPlan.Side> planned = new ArrayList<>();
         for (final ParameterPreset side : presets) {
@@ -298,30 +312,23 @@ final class CompareCommand extends Verb {
                             : builds.get(planned.size())));
             side.notes().forEach(resolver::note);
         }
-        final MeasurementPlan plan = new MeasurementPlan(typedAtFirst(), planned, seed, limit);
-        ParameterEffects.replaced(stages.params()).forEach(resolver::note);
-        round.notes(presets, plan.cases()).forEach(resolver::note);
-        older.noteLimits(plan.cases());
-        return plan.withNotes(resolver.notes());
+        return new MeasurementPlan(typedAtFirst(), planned, seed, limit, resolver.notes());
     }
 
-    private void prepare(final ComparedBuild build) {
+    private void prepare(final ComparedBuild build, final List<BenchmarkCase> cases) {
         if (!SshHosts.isOnClient()) {                    // or the first JVM has built it
             words().println("building " + build.name());
             words().flush();
             build.prepare();
         }
-        if (hosts.count() > 0 && !build.takesHosts()) {
-            throw new BadInputException(build.name() + " is too old to support --hosts, and can"
-                    + " only run on this machine; leave out --hosts");
-        }
+        build.requireSameBenchmarks(cases);
     }
 
     /** Refuses now what would mislead, or what {@link Comparison} would refuse after all forks. */
     private void requireFair(final List<ParameterPreset> presets,
             final List<List<BenchmarkCase>> cases) {
         final long kinds = cases.stream().map(side -> side.stream()
-                .map(each -> each.settings().getOrDefault("durability", ""))
+                .map(each -> each.params().getOrDefault("durability", ""))
                 .collect(Collectors.toSet())).distinct().count();
         if (kinds > 1 && !isDifferentAllowed) {
             throw new BadInputException("the sides differ in durability; such runs are compared"
@@ -340,11 +347,12 @@ final class CompareCommand extends Verb {
         if (cases.get(0).stream().anyMatch(each -> each.declaration().members().takeSettings())) {
             values.entrySet().stream().filter(param -> param.getKey().matches("durability|storage"))
                     .forEach(param ->
-                            GivenParameters.requireTaken(benchmarks, Map.ofEntries(param)));
+                            GivenParameters.requireTaken(benchmarks, param.getKey(),
+                            param.getValue()));
         }
         if (values.entrySet().stream().allMatch(param -> benchmarks.stream().allMatch(each ->
                 GivenParameters.whyLeftOut(each, param.getKey(), param.getValue()).isPresent()))) {
-            GivenParameters.requireTaken(benchmarks, values);    // no difference reaches any
+            values.forEach((key, all) -> GivenParameters.requireTaken(benchmarks, key, all));
         }
     }
 
@@ -360,7 +368,7 @@ final class CompareCommand extends Verb {
                     + " s" + (budget == null ? "." : ", at most about " + budget + "."));
             words.flush();
             runner.measure(new ProgressLine(isJson || isCsv ? System.err : System.out,
-                    !isJson && !isCsv && QuickCommand.isTerminal(), runner.forksLeft()));
+                    !isJson && !isCsv && ProgressLine.isOnTerminal(), runner.forksLeft()));
             if (runner.forksLeft() > 0) {
                 words.println("--budget " + budget + " left no time for " + runner.forksLeft()
                         + " of " + plan.turns().size() + " forks");
@@ -394,9 +402,8 @@ final class CompareCommand extends Verb {
     }
 
     private ParameterPreset presetOfBuilds() {
-        final ParameterPreset preset = config == null && stages.hasBenchmark()
-                ? new ParameterPreset("", new TreeMap<>())
-                : ParameterPreset.of(config == null ? "raft-default" : config);
+        final ParameterPreset preset = config == null ? new ParameterPreset("", new TreeMap<>())
+                : ParameterPreset.of(config);
         if (!preset.jvmFlags().isEmpty()) {
             throw new BadInputException("--config takes no JVM flags; set JDK_JAVA_OPTIONS");
         }
@@ -407,6 +414,24 @@ final class CompareCommand extends Verb {
         final Comparison.Options options =
                 Comparison.Options.DEFAULT.withEffect(effectPercent / 100).about(headlines);
         return isDifferentAllowed ? options.allowingDifferent() : options;
+    }
+
+    private boolean isNotShownWithin(final Comparison comparison) {
+        if (within == null) {
+            return false;
+        }
+        final String percent = within.replace("%", "");
+        final List<String> open = Stream.concat(comparison.missing().stream(), comparison
+                .notShownWithin(Double.parseDouble(percent) / 100).stream()
+                .map(row -> (row.benchmark() + " " + row.metric().name() + " "
+                        + io.quorate.results.run.Parameters.text(row.key())).strip())).toList();
+        final boolean isShown =
+                open.isEmpty() && comparison.rows().stream().anyMatch(comparison::isHeadline);
+        NarrowText.print(words(), "", isShown ? "Shown: B is at most " + percent + " % worse."
+                : "Not shown that B is at most " + percent + " % worse: " + (open.isEmpty()
+                        ? "no headline could be compared." : String.join("; ", open)
+                                + ". If an interval is only too wide, use more forks."));
+        return !isShown;
     }
 
     private boolean fails(final Comparison comparison) {

@@ -1,17 +1,14 @@
 package io.quorate.benchmarks.cli;
 
 import io.quorate.JvmFlags;
-import io.quorate.benchmarks.ForkSeed;
 import io.quorate.benchmarks.process.SshHosts;
 import io.quorate.benchmarks.process.TempDataDirectory;
-import io.quorate.results.Links;
-import io.quorate.results.compare.NetworkSetup;
 import io.quorate.results.host.Environment;
 import io.quorate.results.run.Git;
 import io.quorate.results.run.InterruptedRun;
 import io.quorate.results.run.RunFolder;
 import io.quorate.results.run.RunPlan;
-import io.quorate.results.run.Spellings;
+import io.quorate.results.run.Series;
 import io.quorate.server.cli.BadInputException;
 import java.io.File;
 import java.io.IOException;
@@ -20,12 +17,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
-import java.util.TreeSet;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
@@ -107,73 +104,20 @@ record ComparedBuild(String name, Path home, Path jar, Git git) implements ForkS
                 "benchmarks", "-am", "package"));
     }
 
-    /** Returns whether a benchmark of this prepared build has that parameter. */
-    boolean hasParameter(final String parameter) {
-        return benchmarks().stream()
-                .anyMatch(each -> BenchmarkCatalogue.defaults(each).containsKey(parameter));
-    }
-
-    /** Returns whether this prepared build can delay the messages of a failover. */
-    boolean delaysFailovers() {
-        return benchmarks().stream().anyMatch(each -> each.getUsername().contains("FailoverTime")
-                && BenchmarkCatalogue.defaults(each).containsKey(FailoverDelay.ROUND_TRIP));
-    }
-
-    /** Returns whether the forks of this prepared build derive seeds of their own. */
-    boolean seedsItsForks() {
-        return has(ForkSeed.class);
-    }
-
-    /** Returns whether this prepared build can run its members on the user's hosts. */
-    boolean takesHosts() {
-        return has(SshHosts.class);
-    }
-
-    /** Returns those of the standard profilers that this prepared build has. */
-    List<Class<?>> profilers() {
-        return JmhFork.PROFILERS.stream().filter(this::has).toList();
-    }
-
-    private boolean has(final Class<?> type) {
-        try (ZipFile classes = new ZipFile(jar.toFile())) {
-            return classes.getEntry(type.getName().replace('.', '/') + ".class") != null;
-        } catch (final IOException e) {
-            throw new BadInputException(jar + " is not a benchmark jar: " + e.getMessage(), e);
-        }
-    }
-
-    /**
-     * Returns the parameters of these cases that this prepared build lacks. JMH would ignore them.
-     *
-     * @throws BadInputException if it lacks a benchmark, or a parameter that is not at its
-     *                           default; but for {@code links}, which the comparison settles
-     */
-    Set<String> lackingParams(final List<BenchmarkCase> cases) {
-        final List<BenchmarkListEntry> own = benchmarks();
-        final Set<String> lacking = new TreeSet<>();
+    /** Refuses cases that this prepared build would not measure as today's does. */
+    void requireSameBenchmarks(final List<BenchmarkCase> cases) {
+        final Map<String, Set<String>> fields = new HashMap<>();
+        benchmarks().forEach(each -> fields.put(each.getUsername(),
+                each.getParams().orElse(Map.of()).keySet()));
         for (final BenchmarkCase wanted : cases) {
             final String benchmark = wanted.benchmark().getUsername();
-            if (!benchmark.startsWith("io.quorate.")) {
-                continue;                                // the user's own, which each build gets
+            if (Series.isOurs(benchmark)                 // each build gets the user's own
+                    && !wanted.paramsOfJmh().keySet().equals(fields.get(benchmark))) {
+                throw new BadInputException(name + " has no " + Series.titleOf(benchmark)
+                        + " with today's parameters; compare its server instead, with server=FOLDER"
+                        + " as the sides and --benchmark DeployedCommits or DeployedFailover");
             }
-            final Set<String> known = BenchmarkCatalogue.defaults(own.stream()
-                    .filter(each -> each.getUsername().equals(benchmark)).findAny()
-                    .orElseThrow(() -> new BadInputException(name + " has no benchmark "
-                            + benchmark + "; choose others with --benchmark"))).keySet();
-            final Map<String, List<String>> defaults =
-                    BenchmarkCatalogue.defaults(wanted.benchmark());
-            defaults.keySet().removeAll(known);
-            defaults.remove(Spellings.SETTINGS);         // the comparison has left those out
-            defaults.forEach((key, usual) -> {
-                if (!key.equals(Links.KEY) && !key.equals("seed")
-                        && !usual.contains(wanted.params().get(key))) {
-                    throw new BadInputException(name + " has no parameter " + key
-                            + ", and would measure something else; leave it out");
-                }
-            });
-            lacking.addAll(defaults.keySet());
         }
-        return lacking;
     }
 
     private List<BenchmarkListEntry> benchmarks() {
@@ -190,12 +134,6 @@ record ComparedBuild(String name, Path home, Path jar, Git git) implements ForkS
     public RunFolder newFolder(final MeasurementPlan plan, final MeasurementPlan.Side side) {
         final SortedMap<String, String> settings =
                 BenchmarkCatalogue.common(BenchmarkCase.params(side.cases()));
-        final Set<String> lacking = lackingParams(side.cases());
-        settings.keySet().removeAll(lacking);
-        if (lacking.contains(Links.KEY)) {               // it is recorded like the runs of its time
-            settings.keySet().removeAll(
-                    Set.of(NetworkSetup.DATAGRAM_BYTES, NetworkSetup.DRIVER_THREADING));
-        }
         return RunFolder.create(RunRecorder.results(),
                 new RunPlan(side.name(), plan.commandLine(), settings, plan.seed(),
                         JmhLauncher.flags()),
@@ -230,10 +168,7 @@ record ComparedBuild(String name, Path home, Path jar, Git git) implements ForkS
         command.addAll(own.isEmpty() ? List.of("-jar", jar.toString())
                 : List.of("-cp", jar + File.pathSeparator + own, Main.class.getName()));
         command.addAll(JmhProcess.arguments(of, flags, result));
-        if (hasParameter("idleClients")) {               // since then, all of them count per call
-            command.addAll(JmhProcess.perCallArguments(of));
-        }
-        profilers().forEach(profiler -> command.addAll(List.of("-prof", profiler.getName())));
+        JmhFork.PROFILERS.forEach(profiler -> command.addAll(List.of("-prof", profiler.getName())));
         JmhProcess.run(new ProcessBuilder(command), result, output);
         return List.of();
     }

@@ -5,174 +5,108 @@ import io.quorate.benchmarks.input.Declaration;
 import io.quorate.benchmarks.input.MemberSettings;
 import io.quorate.benchmarks.input.Members;
 import io.quorate.internal.text.TypoSuggestion;
-import io.quorate.results.run.Spellings;
 import io.quorate.server.cli.BadInputException;
 import java.util.Collection;
-import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.openjdk.jmh.runner.BenchmarkListEntry;
 
-/**
- * The parameters that a command was given, in any spelling. This is the one place that works out
- * what they mean for each benchmark.
- *
- * @param layers a later one overrides an earlier one, as {@code -p} does a preset
- */
-record GivenParameters(List<Map<String, List<String>>> layers) {
-    static final GivenParameters NONE = new GivenParameters(List.of());
+/** Works out what the parameters that a command was given mean for each benchmark. */
+final class GivenParameters {
+    static final String UNKNOWN = ", which has no such parameter";
 
-    private static final String UNKNOWN = ", which has no such parameter";
-
-    static GivenParameters of(final Map<String, List<String>> params) {
-        return NONE.over(params);
+    private GivenParameters() {
     }
 
-    /** Returns these parameters, with further ones that they override. */
-    GivenParameters over(final Map<String, List<String>> weaker) {
-        return new GivenParameters(Stream.concat(Stream.of(weaker), layers.stream()).toList());
-    }
-
-    /** Returns the values under each name, as it was spelt. */
-    Map<String, List<String>> merged() {
-        final Map<String, List<String>> merged = new TreeMap<>();
-        layers.forEach(merged::putAll);
+    /** Returns the values of {@code weaker}, and over them those of {@code stronger}. */
+    static Map<String, List<String>> merged(final Map<String, List<String>> weaker,
+            final Map<String, List<String>> stronger) {
+        final Map<String, List<String>> merged = new TreeMap<>(weaker);
+        merged.putAll(stronger);
         return merged;
     }
 
-    /** Returns what was given, with each setting under the name that a member's file uses. */
-    Set<String> names() {
-        return merged().entrySet().stream().flatMap(each -> each.getValue().stream()
-                .flatMap(value -> parts(each.getKey(), value).keySet().stream()))
-                .map(Spellings::name).collect(Collectors.toSet());
+    /**
+     * Parses words such as {@code window=1,64}, and keeps their order.
+     *
+     * @throws BadInputException if one is not {@code KEY=V1,V2}, or repeats a key
+     */
+    static Map<String, List<String>> parse(final List<String> words) {
+        final Map<String, List<String>> typed = new LinkedHashMap<>();
+        for (final String word : words) {
+            if (!word.matches("[\\w.-]+=[^,]+(,[^,]+)*")) {
+                throw new BadInputException("'" + word + "' is not KEY=VALUES; for example:"
+                        + " window=1,64");
+            }
+            final String[] parts = withoutInnerCommas(word).split("=", 2);
+            if (typed.put(parts[0], List.of(parts[1].split(",", -1))) != null) {
+                throw new BadInputException(parts[0] + " is given twice; give it once, with commas"
+                        + " between its values");
+            }
+        }
+        return typed;
     }
 
-    private static Map<String, String> parts(final String name, final String value) {
-        return name.equals(Spellings.SETTINGS) ? Spellings.unpack(value) : Map.of(name, value);
+    /** Spells {@code any(a,b)} as {@code any(a+b)}, for a text whose commas separate values. */
+    static String withoutInnerCommas(final String text) {
+        return text.replaceAll("(?<=any\\([^()]{1,500}),\\s*", "+");
     }
 
-    /** Returns all parameters of each case of a benchmark, in JMH's order. */
-    List<SortedMap<String, String>> combinations(final BenchmarkListEntry benchmark) {
-        final Declaration declared = Declaration.of(benchmark.getUsername());
-        final SortedMap<String, List<String>> own = BenchmarkCatalogue.defaults(benchmark);
-        final Map<String, List<String>> all = merged();
+    /** Returns each combination of a benchmark's own parameters and the given ones it takes. */
+    static List<Map<String, String>> combinations(final BenchmarkListEntry benchmark,
+            final Map<String, List<String>> given) {
+        final Map<String, List<String>> all = new TreeMap<>(given);
         all.entrySet().removeIf(
                 each -> whyLeftOut(benchmark, each.getKey(), each.getValue()).isPresent());
-        own.forEach(all::putIfAbsent);
-        return BenchmarkCatalogue.combinations(all).stream().map(GivenParameters::oneAtATime)
-                .map(one -> declared.members().takeSettings()
-                        ? recorded(inOneSpelling(one), own.keySet(), declared) : new TreeMap<>(one))
-                .distinct().toList();
-    }
-
-    /** Independent clients have one request each, so they need no case for each window. */
-    private static Map<String, String> oneAtATime(final Map<String, String> combination) {
-        final Map<String, String> params = new TreeMap<>(combination);
-        if (ParameterRanges.hasIndependentClients(params)) {
-            params.replace("window", "1");
-        }
-        return params;
-    }
-
-    /** Spells each setting as the field that stands for it, because one has two fields. */
-    private Map<String, String> inOneSpelling(final Map<String, String> combination) {
-        final Map<String, String> params = new TreeMap<>(combination);
-        params.keySet().removeAll(merged().keySet());
-        params.remove(Spellings.SETTINGS);
-        for (final Map<String, List<String>> layer : layers) {
-            layer.keySet().stream().filter(combination::containsKey)
-                    .sorted(Comparator.comparing(Spellings.SETTINGS::equals))
-                    .forEach(name -> parts(name, combination.get(name))
-                            .forEach((key, value) -> params.putAll(asFields(key, value))));
-        }
-        return params;
-    }
-
-    private static Map<String, String> asFields(final String name, final String text) {
-        final Optional<String> key = MemberSettings.keyOf(name);
-        if (key.isEmpty() || Spellings.isField(name)) {
-            return Map.of(name, text);
-        }
-        final String value = text.replaceAll("\\s", "").replace(',', '+');
-        try {
-            MemberSettings.check(key.get(), value);
-        } catch (final IllegalArgumentException e) {
-            throw new BadInputException(e.getMessage(), e);
-        }
-        final Map<String, String> fields = Spellings.asFields(key.get(), value);
-        return fields.isEmpty() ? Map.of(Spellings.name(name), value) : fields;
-    }
-
-    /** Keeps the fields that the benchmark has, and spells the others as a member's file does. */
-    private static SortedMap<String, String> recorded(final Map<String, String> params,
-            final Set<String> own, final Declaration benchmark) {
-        final Map<String, String> others = new TreeMap<>(params);
-        others.keySet().removeAll(own);
-        final SortedMap<String, String> recorded = Spellings.ofMember(
-                MemberSettings.withBothTimeouts(others, MemberSettings.of(benchmark, Map.of())));
-        params.keySet().stream().filter(own::contains)
-                .forEach(name -> recorded.put(name, params.get(name)));
-        return recorded;
+        final List<Map<String, String>> combinations = BenchmarkCatalogue
+                .combinations(merged(BenchmarkCatalogue.defaults(benchmark), all));
+        combinations.stream().filter(ParameterRanges::hasIndependentClients)
+                .forEach(params -> params.replace("window", "1"));   // they have one request each
+        return combinations.stream().distinct().toList();
     }
 
     /** Returns why a benchmark does not take a parameter, as words to follow its name. */
     static Optional<String> whyLeftOut(final BenchmarkListEntry benchmark, final String name,
             final Collection<String> values) {
-        final Set<String> own = BenchmarkCatalogue.defaults(benchmark).keySet();
-        final Members members = Declaration.of(benchmark.getUsername()).members();
-        final Optional<String> key =
-                MemberSettings.keyOf(name).filter(any -> members.takeSettings());
-        if (own.contains(name)
-                || key.isPresent()
-                        && own.stream().map(MemberSettings::keyOf).anyMatch(key::equals)) {
+        if (BenchmarkCatalogue.defaults(benchmark).containsKey(name)) {
             return Optional.empty();
         }
+        final Members members = Declaration.of(benchmark.getUsername()).members();
+        final Optional<String> key = MemberSettings.keyOf(name).filter(_ -> members.takeSettings());
         return key.isEmpty() ? Optional.of(UNKNOWN) : values.stream()
                 .flatMap(value -> MemberSettings.whyNot(members, key.get(), value).stream())
                 .findFirst().map(why -> ", because " + why);
     }
 
     /**
-     * Checks what was typed.
+     * Checks a parameter that was given for these benchmarks.
      *
-     * @throws BadInputException if none of the benchmarks takes one of the parameters, or if two of
-     *                           them are the same setting
+     * @throws BadInputException if none of them takes it, or if it is a setting with a wrong value
      */
-    static void requireTaken(final Collection<BenchmarkListEntry> benchmarks,
-            final Map<String, List<String>> typed) {
-        typed.forEach((name, values) -> {
-            if (benchmarks.stream().allMatch(each -> whyLeftOut(each, name, values).isPresent())) {
-                throw refusal(benchmarks, name, values);
-            }
-        });
-        requireDistinct(typed);
+    static void requireTaken(final Collection<BenchmarkListEntry> benchmarks, final String name,
+            final List<String> values) {
+        if (benchmarks.stream().allMatch(each -> whyLeftOut(each, name, values).isPresent())) {
+            throw refusal(benchmarks, name, values);
+        }
+        if (benchmarks.stream()
+                .anyMatch(each -> Declaration.of(each.getUsername()).members().takeSettings())) {
+            requireValid(name, values);
+        }
     }
 
-    /** Throws if two of the typed parameters are the same setting. */
-    static void requireDistinct(final Map<String, List<String>> typed) {
-        typed.keySet().forEach(name -> {
-            for (final String other : others(typed, name)) {
-                if (Spellings.isSame(name, other)) {
-                    throw new BadInputException(name + " and "
-                            + (other.equals(name) ? "a part of " + Spellings.SETTINGS : other)
-                            + " are the same setting; leave one out");
-                }
-            }
-        });
-    }
-
-    /** Returns the names of the other parameters, with those inside {@code settings}. */
-    private static List<String> others(final Map<String, List<String>> typed, final String name) {
-        return typed.entrySet().stream().filter(each -> !each.getKey().equals(name))
-                .flatMap(each -> each.getValue().stream()
-                        .flatMap(value -> parts(each.getKey(), value).keySet().stream())).toList();
+    /** Throws a {@link BadInputException} if the parameter is a setting with a wrong value. */
+    static void requireValid(final String name, final List<String> values) {
+        try {
+            values.forEach(value -> MemberSettings.check(name, value));
+        } catch (final IllegalArgumentException e) {
+            throw new BadInputException(e.getMessage(), e);
+        }
     }
 
     private static BadInputException refusal(final Collection<BenchmarkListEntry> benchmarks,
@@ -188,17 +122,17 @@ record GivenParameters(List<Map<String, List<String>>> layers) {
             own.addAll(BenchmarkCatalogue.defaults(benchmark).keySet());
         }
         final String refusal = "no selected benchmark has a parameter " + name;
-        if (!own.remove(Spellings.SETTINGS)) {
+        if (benchmarks.stream()
+                .noneMatch(each -> Declaration.of(each.getUsername()).members().takeSettings())) {
             return new BadInputException(
                     refusal + "; their parameters are " + String.join(", ", own));
         }
-        final List<String> known = Stream.concat(own.stream(), MemberSettings.names().stream())
-                .toList();
+        final List<String> known = Stream.of(own, MemberSettings.names(), Plan.WORDS)
+                .flatMap(Collection::stream).toList();
         return new BadInputException(refusal + "; did you mean "
-                + (known.contains(Spellings.PREFIX + name) ? Spellings.PREFIX + name
+                + (known.contains(MemberSettings.PREFIX + name) ? MemberSettings.PREFIX + name
                         : TypoSuggestion.to(name, known))
                 + "? They take the settings of docs/reference/settings.md, and "
-                + own.stream().filter(each -> MemberSettings.keyOf(each).isEmpty())
-                        .collect(Collectors.joining(", ")));
+                + String.join(", ", own));
     }
 }

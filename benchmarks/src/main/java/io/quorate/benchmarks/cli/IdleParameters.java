@@ -5,40 +5,24 @@ import io.quorate.benchmarks.input.Declaration;
 import io.quorate.benchmarks.input.Measures.Trait;
 import io.quorate.benchmarks.input.MemberSettings;
 import io.quorate.benchmarks.input.Members;
+import io.quorate.benchmarks.input.SettingsInForce;
 import io.quorate.benchmarks.network.NetworkFiles;
-import io.quorate.detector.DetectorKind;
 import io.quorate.results.Links;
 import io.quorate.results.network.Network;
-import io.quorate.results.run.Spellings;
+import io.quorate.results.run.Parameters;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /** Knows where a parameter that a benchmark takes does not reach what that benchmark times. */
 final class IdleParameters {
-    /** The settings of failure detectors, and which detectors read each; the usual one first. */
-    static final Map<String, List<DetectorKind>> READERS = Map.of(
-            MemberSettings.CHECK_INTERVAL, List.of(DetectorKind.LEADER_CHECK, DetectorKind.RTT),
-            MemberSettings.CHECK_TIMEOUT, List.of(DetectorKind.LEADER_CHECK, DetectorKind.RTT),
-            "check.retries", List.of(DetectorKind.LEADER_CHECK),
-            "phi.threshold", List.of(DetectorKind.PHI),
-            "phi.pause", List.of(DetectorKind.PHI),
-            "rtt.losses", List.of(DetectorKind.RTT));
-
     private final Declaration benchmark;
-    private final Map<String, String> params;            // with settings as a member names them
+    private final Map<String, String> params;
 
     IdleParameters(final BenchmarkCase of) {
         benchmark = of.declaration();
-        params = benchmark.members() == Members.UNKNOWN ? new TreeMap<>()
-                : Spellings.ofMember(of.params());
-        if (benchmark.members().takeSettings()) {
-            of.settings().forEach((key, value) -> params.putIfAbsent(key, value));
-            Map.of(MemberSettings.DETECTOR, DetectorKind.ELECTION_TIMEOUT.label(),
-                    "election", "ranked", "security", "off").forEach(params::putIfAbsent);
-        }
+        params = benchmark.members() == Members.UNKNOWN ? Map.of() : of.params();
     }
 
     /** Returns why a parameter with these values is idle, as words to follow the benchmark. */
@@ -46,33 +30,26 @@ final class IdleParameters {
         if (benchmark.ignores(name)) {
             return Optional.of(", whose timed part does not depend on that");
         }
-        if (params.containsKey(Spellings.OVERRIDDEN_BY.getOrDefault(name, ""))) {
-            return with(Spellings.OVERRIDDEN_BY.get(name), any -> true);
-        }
-        if (READERS.containsKey(name)) {
-            return name.equals(MemberSettings.CHECK_INTERVAL)
-                    && values.stream().anyMatch(MemberSettings::isNoInterval)
-                    && !hasInterval() ? Optional.empty() : unread(name);
+        if (SettingsInForce.READERS.containsKey(name)) {
+            return values.stream().allMatch(value -> value.matches("off|0"))
+                    && name.equals(Parameters.CHECK_INTERVAL) ? Optional.empty() : unread(name);
         }
         if (name.startsWith("transport.aeron.")) {
-            return with("transport", "tcp"::equals);
+            return with("transport", kind -> !kind.startsWith("aeron-"));
         }
         if (name.startsWith("election.")) {
             return with("election", kind -> !kind.equals("back-off"));
         }
         return switch (name) {
-            case MemberSettings.DETECTOR -> withoutDetection();
-            case MemberSettings.HEARTBEAT, Spellings.TIMEOUT -> withReportedCrash();
+            case Parameters.DETECTOR -> withoutDetection();
+            case Parameters.HEARTBEAT, Parameters.TIMEOUT -> withReportedCrash();
             case MemberSettings.LINK -> withoutCrash();
             case Network.KEY, Network.ROUND_TRIP -> alone().filter(why -> !hasDistantClient());
             case "dir", "segment", "health.probe" -> with("storage", "memory"::equals);
             case Links.KEY -> benchmark.members() == Members.PROCESSES ? Optional.empty()
                     : with("transport", kind -> !kind.equals("aeron-udp"))
                             .or(() -> alone().filter(why -> !hasNetworkClient()));
-            case "driver" -> with("transport", kind -> !kind.startsWith("aeron-"))
-                    .or(() -> with("transport.aeron.idle", any -> true));
-            case "clientTransport", "transport.client" -> with("transport", "tcp"::equals)
-                    .filter(why -> name.equals("clientTransport")).or(this::withOwnClients);
+            case "transport.client" -> withOwnClients();
             case "window" -> withOwnClients().filter(why -> !values.equals(List.of("1")));
             case "payload" ->
                 with("warm", "none"::equals).filter(why -> !params.containsKey("rate"));
@@ -91,16 +68,10 @@ final class IdleParameters {
     }
 
     private Optional<String> unread(final String name) {
-        return with(MemberSettings.DETECTOR, detector -> MemberSettings.detectors(detector)
-                .noneMatch(named -> READERS.get(name).stream()
+        return with(Parameters.DETECTOR, detector -> MemberSettings.detectors(detector)
+                .noneMatch(named -> SettingsInForce.READERS.get(name).stream()
                         .anyMatch(kind -> kind.label().equals(named))))
-                .or(() -> with(MemberSettings.CHECK_INTERVAL, "0"::equals)
-                        .filter(why -> !name.startsWith("phi.")))
                 .or(this::withoutDetection).or(this::alone);
-    }
-
-    private boolean hasInterval() {
-        return !"0".equals(params.get(MemberSettings.CHECK_INTERVAL));
     }
 
     /** No detector decides if there is no leader, if it resigns, or if its links end first. */

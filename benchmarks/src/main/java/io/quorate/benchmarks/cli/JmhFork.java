@@ -20,6 +20,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.function.BiFunction;
 import java.util.stream.Stream;
@@ -78,7 +79,7 @@ final class JmhFork implements ForkStarter {
 
     /** Creates the folder of a run whose benchmarks have these parameters. */
     RunFolder newFolder(final String name, final List<String> commandLine,
-            final List<SortedMap<String, List<String>>> params) {
+            final List<? extends Map<String, String>> params) {
         final ForkJvmProbe jvm = ForkJvmProbe.of(typed);
         jvm.check();
         final SortedMap<String, String> settings = BenchmarkCatalogue.common(params);
@@ -96,9 +97,9 @@ final class JmhFork implements ForkStarter {
     }
 
     /** The seed of the benchmarks that have one; 0 if there is none, or if there are several. */
-    private static long seed(final List<SortedMap<String, List<String>>> all) {
+    private static long seed(final List<? extends Map<String, String>> all) {
         final List<String> seeds = all.stream()
-                .flatMap(params -> params.getOrDefault("seed", List.of()).stream())
+                .flatMap(params -> Stream.ofNullable(params.get("seed")))
                 .distinct().toList();
         return seeds.size() == 1 && seeds.get(0).matches("-?\\d{1,18}")
                 ? Long.parseLong(seeds.get(0)) : 0;
@@ -114,6 +115,12 @@ final class JmhFork implements ForkStarter {
             code.addAll(List.of(java, java.resolveSibling("../release")));
         }
         return code;
+    }
+
+    @Override
+    public List<Path> codeOf(final BenchmarkCase of) {
+        final String server = of.params().getOrDefault("server", "");
+        return server.isEmpty() ? List.of() : List.of(Path.of(server, "lib"));
     }
 
     @Override

@@ -1,28 +1,31 @@
 package io.quorate.benchmarks.cli;
 
 import io.quorate.JvmFlags;
-import io.quorate.benchmarks.input.Declaration;
 import io.quorate.benchmarks.input.JmhParamsConverter;
 import io.quorate.benchmarks.input.MemberSettings;
 import io.quorate.benchmarks.load.LatencyProfiler;
 import io.quorate.benchmarks.process.TestHosts;
 import io.quorate.benchmarks.profile.ElectionPhasesProfiler;
 import io.quorate.benchmarks.profile.JfrProfiler;
+import io.quorate.internal.text.TypoSuggestion;
 import io.quorate.results.Links;
-import io.quorate.results.run.Spellings;
+import io.quorate.results.run.JmhJson;
+import io.quorate.results.run.Parameters;
 import io.quorate.server.cli.BadInputException;
 import java.io.Closeable;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.openjdk.jmh.results.format.ResultFormatType;
 import org.openjdk.jmh.runner.BenchmarkListEntry;
+import org.openjdk.jmh.runner.Defaults;
 import org.openjdk.jmh.runner.Runner;
 import org.openjdk.jmh.runner.RunnerException;
 import org.openjdk.jmh.runner.options.ChainedOptionsBuilder;
@@ -54,20 +57,21 @@ public final class JmhLauncher {
             org.openjdk.jmh.Main.main(arguments);      // prints an answer, and runs nothing
             return 0;
         }
-        final Set<BenchmarkListEntry> chosen =
+        final List<BenchmarkListEntry> chosen =
                 BenchmarkCatalogue.matching(typed.getIncludes(), typed.getExcludes());
         if (chosen.isEmpty()) {
-            throw noBenchmark(typed.getIncludes(), null);
+            throw noBenchmark(typed.getIncludes());
         }
         final List<String> notes = new ArrayList<>();
         final Map<String, List<String>> given = params(List.of(arguments));
-        final Map<String, List<String>> params = withSettings(chosen, given, notes::add);
-        if (!given.containsKey(Links.KEY) && needsLoopback(chosen, typed, params, notes::add)) {
+        final Map<String, List<String>> params = asFields(chosen, given);
+        if (!given.containsKey(Links.KEY) && needsLoopback(cases(chosen, typed, params), notes)) {
             params.put(Links.KEY, List.of(Links.LOOPBACK.label()));
         }
-        final List<BenchmarkCase> cases =
-                BenchmarkCase.of(chosen, typed, GivenParameters.of(params));
-        final boolean canAllRun = review(cases, given, notes::add);
+        final List<BenchmarkCase> cases = cases(chosen, typed, params);
+        given.keySet().removeIf(name -> name.matches("settings|roundTrip")
+                && params.containsKey(name));
+        final boolean canAllRun = review(cases, typed, given, notes::add);
         ForkJvmProbe.of(typed).check();
         if (TestHostLauncher.needHosts(BenchmarkCase.params(cases))) {
             TestHosts.orLoopback(true, notes::add);      // says why not, if they were asked for
@@ -80,7 +84,12 @@ public final class JmhLauncher {
         notes.forEach(note -> System.err.println("note: " + note));
         final ChainedOptionsBuilder options = withFlags(typed, List.of());
         params.forEach((name, values) -> options.param(name, values.toArray(String[]::new)));
-        if (measure(options.build()) < cases.size() || !canAllRun) {
+        final long measured = measure(options.build());
+        if (typed.getResultFormat().orElse(Defaults.RESULT_FORMAT) == ResultFormatType.JSON) {
+            JmhJson.replaceParams(Path.of(typed.getResult().orElse("jmh-result.json")),
+                    JmhParamsConverter::of);
+        }
+        if (measured < cases.size() || !canAllRun) {
             throw new IllegalStateException("a benchmark has failed, and has no valid row in the"
                     + " table; the reason is above");
         }
@@ -103,41 +112,54 @@ public final class JmhLauncher {
      * Returns the parameters in the form in which JMH passes them on. It drops any that no
      * benchmark declares, so such settings move into the parameter {@code settings}.
      */
-    static Map<String, List<String>> withSettings(final Set<BenchmarkListEntry> chosen,
-            final Map<String, List<String>> given, final Consumer<String> notes) {
-        final List<BenchmarkListEntry> takers = chosen.stream()
-                .filter(each -> Declaration.of(each.getUsername()).members().takeSettings())
-                .toList();
-        final Map<String, List<String>> params = new TreeMap<>(given);
-        final Map<String, List<String>> moved = new TreeMap<>(given);
-        moved.entrySet().removeIf(param -> takers.stream().allMatch(each ->
-                BenchmarkCatalogue.defaults(each).containsKey(param.getKey())) || takers.stream()
-                .anyMatch(each -> GivenParameters.whyLeftOut(each, param.getKey(), param.getValue())
-                        .isPresent()) || MemberSettings.keyOf(param.getKey()).isEmpty());
-        if (moved.isEmpty()) {
-            return params;
+    static Map<String, List<String>> asFields(final List<BenchmarkListEntry> chosen,
+            final Map<String, List<String>> given) {
+        final Map<String, List<String>> fields = new TreeMap<>();
+        final Map<String, List<String>> settings = new TreeMap<>();
+        for (final BenchmarkListEntry each : chosen) {
+            each.getParams().orElse(Map.of()).keySet()
+                    .forEach(field -> fields.computeIfAbsent(field,
+                            _ -> given.getOrDefault(JmhParamsConverter.nameOf(each.getUsername(),
+                                    field),
+                                    given.get(field))));
+            given.forEach((name, values) -> {
+                if (!BenchmarkCatalogue.defaults(each).containsKey(name)
+                        && GivenParameters.whyLeftOut(each, name, values).isEmpty()) {
+                    GivenParameters.requireValid(name, values);
+                    settings.put(name, values.stream().map(v -> v.replace(" ", "")).toList());
+                }
+            });
         }
-        PlanResolver.impliedDetector(GivenParameters.of(given).names()).ifPresent(detector -> {
-            notes.accept("running with detector=" + detector);
-            moved.put(MemberSettings.DETECTOR, List.of(detector));
-        });
-        params.keySet().removeAll(moved.keySet());
-        params.put(Spellings.SETTINGS, given.getOrDefault(Spellings.SETTINGS, List.of("")).stream()
-                .flatMap(typed -> BenchmarkCatalogue.combinations(moved).stream()
-                        .map(one -> (typed + " " + Spellings.pack(one)).strip())).toList());
-        return params;
+        if (!settings.isEmpty()) {
+            fields.put(JmhParamsConverter.SETTINGS, given
+                    .getOrDefault(JmhParamsConverter.SETTINGS, List.of("")).stream()
+                    .flatMap(typed -> BenchmarkCatalogue.combinations(settings).stream()
+                            .map(one -> (typed + " " + Parameters.text(one)).strip())).toList());
+        }
+        return fields;
     }
 
-    private static boolean needsLoopback(final Set<BenchmarkListEntry> chosen, final Options typed,
-            final Map<String, List<String>> params, final Consumer<String> notes) {
-        final List<BenchmarkCase> cases =
-                BenchmarkCase.of(chosen, typed, GivenParameters.of(params));
+    /** Returns the cases that JMH makes of these values of fields. */
+    private static List<BenchmarkCase> cases(final List<BenchmarkListEntry> chosen,
+            final Options typed, final Map<String, List<String>> fields) {
+        return BenchmarkCase.distinct(chosen.stream().flatMap(each -> {
+            final Map<String, List<String>> own = new TreeMap<>();
+            each.getParams().orElse(Map.of()).forEach((field, values) ->
+                    own.put(field, fields.getOrDefault(field, List.of(values))));
+            final Options options = BenchmarkCase.of(each, typed, Map.of()).getFirst().options();
+            return BenchmarkCatalogue.combinations(own).stream().map(one -> new BenchmarkCase("",
+                    each, JmhParamsConverter.of(each.getUsername(), one), Map.of(), options, 0));
+        }).toList());
+    }
+
+    private static boolean needsLoopback(final List<BenchmarkCase> cases,
+            final List<String> notes) {
         if (PlannedNetwork.needsLoopback(cases)) {
-            notes.accept(PlannedNetwork.SELECTS_LOOPBACK);
+            notes.add(PlannedNetwork.SELECTS_LOOPBACK);
             return true;
         }
         return TestHostLauncher.needHosts(BenchmarkCase.params(cases))
-                && TestHosts.orLoopback(false, notes) != Links.HOSTS;
+                && TestHosts.orLoopback(false, notes::add) != Links.HOSTS;
     }
 
     /**
@@ -146,8 +168,8 @@ public final class JmhLauncher {
      *
      * @throws BadInputException if none can run
      */
-    static boolean review(final List<BenchmarkCase> cases, final Map<String, List<String>> given,
-            final Consumer<String> notes) {
+    static boolean review(final List<BenchmarkCase> cases, final Options typed,
+            final Map<String, List<String>> given, final Consumer<String> notes) {
         cases.forEach(BenchmarkCatalogue::checkOptions);
         final List<String> obstacles =
                 cases.stream().flatMap(each -> BenchmarkCatalogue.whyNot(each).stream()).toList();
@@ -156,7 +178,7 @@ public final class JmhLauncher {
         }
         obstacles.stream().distinct().forEach(why -> notes.accept("some cases will fail: " + why));
         ParameterEffects.notes(cases, given).forEach(notes);
-        ParameterEffects.notesOnOptions(cases, cases.get(0).options()).forEach(notes);
+        ParameterEffects.notesOnOptions(cases, typed).forEach(notes);
         return obstacles.isEmpty();
     }
 
@@ -175,7 +197,13 @@ public final class JmhLauncher {
             return new CommandLineOptions(forJmh(arguments));
         } catch (final CommandLineOptionException e) {
             throw new BadInputException("JMH does not understand the arguments: " + e.getMessage()
-                    + "; -h lists its options", e);
+                    + Stream.of(arguments).filter(word -> word.startsWith("--"))
+                            .map(word -> word.substring(2).replaceFirst("=.*", ""))
+                            .filter(name -> MemberSettings.keyOf(name).isPresent()
+                                    || Plan.WORDS.contains(name)
+                                    || BenchmarkCatalogue.paramNames().contains(name))
+                            .findFirst().map(name -> "; write -p " + name + "=VALUE")
+                            .orElse("; -h lists its options"), e);
         }
     }
 
@@ -183,7 +211,7 @@ public final class JmhLauncher {
     private static String[] forJmh(final String... arguments) {
         final String[] words = arguments.clone();
         for (int i = 1; i < words.length; i++) {
-            words[i] = words[i].contains("detector=") ? Spellings.withoutInnerCommas(words[i])
+            words[i] = words[i].contains("detector=") ? GivenParameters.withoutInnerCommas(words[i])
                     : words[i];
             if (words[i - 1].equals("-prof")) {
                 final String name = words[i].replaceFirst(":.*", "");
@@ -199,9 +227,16 @@ public final class JmhLauncher {
                 || typed.shouldListProfilers() || typed.shouldListResultFormats();
     }
 
-    static BadInputException noBenchmark(final List<String> includes, final Throwable cause) {
+    static BadInputException noBenchmark(final List<String> includes) {
         return new BadInputException("no benchmark's name matches " + String.join(" or ", includes)
-                + "; \"quorate list\" shows all benchmarks", cause);
+                + "; did you mean "
+                + TypoSuggestion.to(includes.isEmpty() ? "" : includes.getFirst(),
+                        Stream.of(Plan.SHIPPED.stream(),
+                                Stream.of("election", "failover", "commits"),
+                                BenchmarkCatalogue.matching(List.of(), List.of()).stream()
+                                        .map(BenchmarkCatalogue::className))
+                                .flatMap(names -> names).toList())
+                + "? \"quorate list\" shows all benchmarks");
     }
 
     /**

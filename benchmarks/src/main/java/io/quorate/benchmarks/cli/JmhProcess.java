@@ -1,7 +1,6 @@
 package io.quorate.benchmarks.cli;
 
 import io.quorate.benchmarks.process.OrphanGuard;
-import io.quorate.results.network.Network;
 import io.quorate.results.run.JmhJson;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -40,6 +39,9 @@ public final class JmhProcess {
                 "-w", millis(options.getWarmupTime().get()),
                 "-r", millis(options.getMeasurementTime().get()),
                 "-rf", "json", "-rff", result.toAbsolutePath().toString()));
+        if (options.getOperationsPerInvocation().hasValue()) {
+            words.addAll(List.of("-opi", options.getOperationsPerInvocation().get().toString()));
+        }
         flags.forEach(flag -> words.addAll(List.of("-jvmArgsPrepend", flag)));
         of.paramsOfJmh().forEach((key, value) -> {
             if (!value.isEmpty()) {                      // JMH cannot be given an empty value
@@ -47,16 +49,6 @@ public final class JmhProcess {
             }
         });
         return words;
-    }
-
-    /**
-     * Returns the further arguments by which a call over a network counts fewer operations. They
-     * are only for a benchmark that completes as many, or its score would be wrong.
-     */
-    static List<String> perCallArguments(final BenchmarkCase of) {
-        final var perCall = of.options().getOperationsPerInvocation();
-        return Network.isAskedFor(of.params()) && perCall.hasValue()
-                ? List.of("-opi", perCall.get().toString()) : List.of();
     }
 
     /** Returns whether a line of JMH's output tells the result of an iteration. */

@@ -1,5 +1,6 @@
 package io.quorate.benchmarks.cli;
 
+import io.quorate.results.run.RunView;
 import io.quorate.server.cli.BadInputException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -36,10 +37,19 @@ public record MeasurementPlan(List<String> commandLine, List<Side> sides, long s
      *
      * @param name for its folder: letters, digits, dots and dashes
      */
-    public record Side(String name, List<BenchmarkCase> cases, ForkStarter starter) {
-        /** Reads the networks that the cases name. */
+    public record Side(String name, List<BenchmarkCase> cases, ForkStarter starter, RunView view) {
+        /** Reads the networks that the cases name. Cells with equal parameters run once. */
         public Side {
             cases = PlannedNetwork.resolve(cases);
+            view = new RunView(view.x(), view.lines(), view.metrics(), cases.stream()
+                    .map(each -> new RunView.Cell(each.benchmark().getUsername(), each.params(),
+                            each.rules())).distinct().toList());
+            cases = BenchmarkCase.distinct(cases);
+        }
+
+        /** A side that leaves it to the report how to show its figures. */
+        public Side(final String name, final List<BenchmarkCase> cases, final ForkStarter starter) {
+            this(name, cases, starter, RunView.NONE);
         }
 
         List<String> caseIds() {
@@ -52,7 +62,7 @@ public record MeasurementPlan(List<String> commandLine, List<Side> sides, long s
      *
      * @param side   the index of its side
      * @param round  among those that its case takes part in, from 0
-     * @param number from 1, in the order of the whole plan; the fork's seed is derived from it
+     * @param number from 1, in the order of the whole plan
      */
     record Turn(int side, BenchmarkCase of, int round, int number) {
     }
@@ -78,12 +88,6 @@ public record MeasurementPlan(List<String> commandLine, List<Side> sides, long s
     /** A plan with one side and no budget. */
     public static MeasurementPlan of(final List<String> commandLine, final Side side) {
         return new MeasurementPlan(commandLine, List.of(side), SEED, UNLIMITED);
-    }
-
-    /** A plan that runs these stages with this build, into one folder. */
-    public static MeasurementPlan of(final String name, final List<String> commandLine,
-            final List<JmhStage> stages) {
-        return of(commandLine, new Side(name, JmhStage.cases(stages), new JmhFork()));
     }
 
     /** Returns all forks in the order in which they run. */

@@ -1,10 +1,11 @@
 package io.quorate.benchmarks.cli;
 
 import io.quorate.benchmarks.input.MemberSettings;
+import io.quorate.benchmarks.input.SettingsInForce;
 import io.quorate.internal.node.config.Settings;
 import io.quorate.internal.node.config.SettingsFile;
 import io.quorate.node.ConfigException;
-import io.quorate.results.run.Spellings;
+import io.quorate.results.run.Parameters;
 import io.quorate.server.cli.BadInputException;
 import java.nio.file.Path;
 import java.util.Comparator;
@@ -47,14 +48,13 @@ final class MemberFile {
             settings.putIfAbsent("durability", "memory");
         }
         final boolean hasChecks =
-                MemberSettings.hasChecks(settings.getOrDefault(MemberSettings.DETECTOR, ""));
-        final String defaulted = "heartbeat|election-timeout|detector(.link)?|storage|durability"
-                + (hasChecks ? "|check.(interval|timeout)" : "");
-        Settings.ALL.stream().filter(setting -> setting.key().matches(defaulted))
-                .forEach(setting -> settings.putIfAbsent(setting.key(), setting.defaultText()));
+                MemberSettings.hasChecks(settings.getOrDefault(Parameters.DETECTOR, ""));
+        SettingsInForce.defaults("heartbeat|election-timeout|detector(.link)?|storage|durability"
+                + (hasChecks ? "|check.(interval|timeout)" : "")).forEach(settings::putIfAbsent);
         final SortedMap<String, List<String>> params = new TreeMap<>();
         settings.forEach((key, value) ->
-                params.put(key.equals("window") ? Spellings.PREFIX + key : key, List.of(value)));
+                params.put(key.equals("window") ? MemberSettings.PREFIX + key : key,
+                List.of(value)));
         if (!voters.isEmpty()) {
             params.put("nodes", List.of(Integer.toString(voters.size())));
         }

@@ -1,26 +1,17 @@
 package io.quorate.benchmarks.cli;
 
+import io.quorate.results.view.PivotTables;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 
 /** Prints for a terminal of 100 columns. */
 final class NarrowText {
-    static final int COLUMNS = 100;
-
     private NarrowText() {
     }
 
     /** Prints a text after a label, in as many lines as it needs. */
     static void print(final PrintWriter out, final String label, final String text) {
-        final StringBuilder line = new StringBuilder(label);
-        for (final String word : text.split(" ", -1)) {
-            if (line.length() > label.length() && line.length() + word.length() > COLUMNS) {
-                out.println(line.toString().stripTrailing());
-                line.replace(0, line.length(), " ".repeat(label.length()));
-            }
-            line.append(word).append(' ');
-        }
-        out.println(line.toString().stripTrailing());
+        out.print(PivotTables.wrapped(label, text));
         out.flush();
     }
 

@@ -2,6 +2,7 @@ package io.quorate.benchmarks.cli;
 
 import io.quorate.benchmarks.network.NetworkFiles;
 import io.quorate.results.network.Network;
+import io.quorate.results.run.Quantity;
 import io.quorate.server.cli.BadInputException;
 import picocli.CommandLine.Option;
 
@@ -24,39 +25,17 @@ final class NetworkOptions {
 
     /** Returns the network that these options ask for. */
     Network network() {
-        return network(null, null);
-    }
-
-    /**
-     * Returns the network of these options, or of the parameters that mean the same.
-     *
-     * @param ofParam        the value of {@code -p network}; null if it was not given
-     * @param roundTripParam the same for {@code -p roundTripMs}
-     */
-    Network network(final String ofParam, final String roundTripParam) {
-        final String millis = either(ROUND_TRIP, roundTrip, roundTripParam, "0");
-        if (!millis.matches("(1000|\\d{1,3})(ms)?")) {
-            throw new BadInputException(ROUND_TRIP + " must be 0 to 1000 whole milliseconds, such"
-                    + " as 70ms, not '" + millis + "'; for fractions, use a network file");
-        }
-        final int roundTripMs = Integer.parseInt(millis.replace("ms", ""));
-        final String named = either(NETWORK, name, ofParam, Network.NONE.name());
-        if (roundTrip != null && roundTripMs == 0 && !named.equals(Network.NONE.name())) {
-            throw new BadInputException(ROUND_TRIP + " 0 cannot replace the round trips of " + named
+        final String duration = roundTrip == null ? "0" : roundTrip.replaceFirst("\\d$", "$0ms");
+        if (roundTrip != null && Quantity.millis(duration) == 0 && name != null
+                && duration.startsWith("0") && !name.equals(Network.NONE.name())) {
+            throw new BadInputException(ROUND_TRIP + " 0 cannot replace the round trips of " + name
                     + "; leave it out to keep them, or write round-trip = \"0\" in a network file");
         }
         try {
-            return NetworkFiles.find(named).withRoundTripMs(roundTripMs);
+            return NetworkFiles.find(name == null ? Network.NONE.name() : name)
+                    .withRoundTrip(duration);
         } catch (final IllegalArgumentException e) {
             throw new BadInputException(e.getMessage(), e);
         }
-    }
-
-    private static String either(final String option, final String ofOption, final String ofParam,
-            final String otherwise) {
-        if (ofOption != null && ofParam != null) {
-            throw new BadInputException(option + " and -p set the same thing; leave one out");
-        }
-        return ofOption != null ? ofOption : ofParam != null ? ofParam : otherwise;
     }
 }

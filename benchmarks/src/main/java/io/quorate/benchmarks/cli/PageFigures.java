@@ -4,16 +4,20 @@ import io.quorate.results.Links;
 import io.quorate.results.compare.NetworkSetup;
 import io.quorate.results.compare.RunNotes;
 import io.quorate.results.host.Environment;
-import io.quorate.results.page.IntervalAnswer;
-import io.quorate.results.page.WorkloadPlot;
 import io.quorate.results.peers.CommitTables;
 import io.quorate.results.peers.ComparedSystems;
 import io.quorate.results.peers.FailoverTable;
 import io.quorate.results.peers.Headline;
+import io.quorate.results.peers.WorkloadPlot;
 import io.quorate.results.peers.WorkloadTables;
 import io.quorate.results.run.RecordedRun;
 import io.quorate.results.run.RunInfo;
 import io.quorate.results.run.RunJournal;
+import io.quorate.results.run.RunView;
+import io.quorate.results.view.Figures;
+import io.quorate.results.view.Pivot;
+import io.quorate.results.view.PivotPlots;
+import io.quorate.results.view.PivotTables;
 import io.quorate.server.cli.BadInputException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,6 +35,9 @@ import java.util.stream.Stream;
  * intervals, {@code summary} the README's table, and {@code machines} what all runs ran on.
  */
 final class PageFigures {
+    /** The picture of a run, which is drawn anew with the pages. */
+    static final String PICTURE = "report.svg";
+
     private static final String END = "<!-- end of figures -->";
     private static final Pattern BEGIN =
             Pattern.compile("<!-- figures: (.+?), by quorate publish -->");
@@ -101,27 +108,23 @@ final class PageFigures {
             case WorkloadTables.RUN -> workloads(new ComparedSystems(run));
             default -> intervals(run);
         });
-        text.add("[The run](" + link(run) + ") on " + processor(run.environment()) + ": `"
-                + RunInfo.shellCommand(run.info().commandLine()) + "`");
+        text.add("[The run](" + link(run) + ") on " + processor(run.environment())
+                + (run.info().commandLine().getFirst().matches("quick|run|peers")
+                        ? ": `" + RunInfo.shellCommand(run.info().commandLine()) + "`" : "."));
         return text;
     }
 
     private List<String> intervals(final RecordedRun run) {
         final List<String> text = new ArrayList<>(intervalsPicture(run));
-        text.add(answer(run).table().markdown());
+        text.add(new PivotTables(new Pivot(Figures.of(List.of(run)), RunView.NONE))
+                .render(PivotTables.Format.MARKDOWN));
         RunNotes.of(run).forEach(note -> text.add("Note: " + note + "."));
         return text;
     }
 
-    private IntervalAnswer answer(final RecordedRun run) {
-        return IntervalAnswer.of(run).orElseThrow(() -> new BadInputException(page
-                + " cannot show " + run.path().getFileName() + ", because pages show only runs of"
-                + " quick, experiment --processes, peers, peers failover and peers ycsb"));
-    }
-
     private List<String> intervalsPicture(final RecordedRun run) {
-        return picture(run, answer(run).plot().id(), "Election latency, failover time, commit"
-                + " throughput and needless elections, by heartbeat and by check interval");
+        return new PivotPlots(Pivot.of(List.of(run))).together().stream().limit(1)
+                .map(plot -> "![" + plot.title() + "](" + link(run) + "/" + PICTURE + ")").toList();
     }
 
     private static List<String> commits(final ComparedSystems systems) {
@@ -141,7 +144,7 @@ final class PageFigures {
     private static List<String> failovers(final ComparedSystems systems) {
         final FailoverTable table = new FailoverTable(systems);
         final String caption = "The median failover in ms (lower is better), from " + table.trials()
-                + " trials in each cell, with a timeout of " + systems.setting("electionTimeoutMs")
+                + " trials in each cell, with a timeout of " + systems.timeoutMs()
                 + " ms:";
         return withNotes(List.of(caption, table.medians().markdown(), "The longest failover in ms:",
                 table.longest().markdown()), systems, table.notes().stream());

@@ -1,18 +1,16 @@
 package io.quorate.benchmarks.cli;
 
-import io.quorate.benchmarks.input.MemberSettings;
 import io.quorate.benchmarks.network.NetworkFiles;
 import io.quorate.benchmarks.profile.ElectionPhasesProfiler;
 import io.quorate.results.network.Network;
-import io.quorate.results.run.Spellings;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.openjdk.jmh.runner.options.Options;
 
@@ -27,26 +25,27 @@ final class ParameterEffects {
     private ParameterEffects() {
     }
 
-    /** Returns a sentence for each benchmark and reason for which a given parameter is idle. */
+    /** Returns a sentence for each given parameter that is idle in all cases of a benchmark. */
     static List<String> notes(final List<BenchmarkCase> cases,
             final Map<String, List<String>> given) {
         final Map<String, Set<String>> idle = new LinkedHashMap<>();
-        for (final BenchmarkCase each : cases) {
-            given.forEach((name, values) -> GivenParameters
-                    .whyLeftOut(each.benchmark(), name, values)
-                    .or(() -> new IdleParameters(each).why(Spellings.name(name), values))
-                    .ifPresent(why -> idle.computeIfAbsent(each.declaration().name() + why,
-                            where -> new TreeSet<>()).add(name)));
-        }
-        final Stream<String> unchecked = given.keySet().stream()
-                .filter(name -> Spellings.name(name).equals(MemberSettings.CHECK_INTERVAL)
-                        && given.get(name).stream().anyMatch(MemberSettings::isNoInterval))
-                .map(name -> "with " + name + "=0 no detector sends checks");
+        cases.stream().collect(Collectors.groupingBy(BenchmarkCase::benchmark, LinkedHashMap::new,
+                Collectors.toList())).forEach((benchmark, own) -> given.forEach((name, values) -> {
+                    final List<String> reasons = own.stream().flatMap(each -> GivenParameters
+                            .whyLeftOut(benchmark, name, values)
+                            .or(() -> new IdleParameters(each).why(name, values)).stream())
+                            .toList();
+                    if (reasons.size() == own.size() && !(reasons.contains(GivenParameters.UNKNOWN)
+                            && cases.stream().anyMatch(each -> each.params().containsKey(name)))) {
+                        idle.computeIfAbsent(BenchmarkCatalogue.shortName(benchmark)
+                                + reasons.getFirst(), _ -> new TreeSet<>()).add(name);
+                    }
+                }));
         final Stream<String> unplaced = !given.containsKey(Network.KEY) ? Stream.empty()
                 : cases.stream().flatMap(each -> unusedPlaces(each).stream()).distinct();
         final Stream<String> relayed = cases.stream().filter(PlannedNetwork::isRelayed).limit(1)
                 .map(any -> PlannedNetwork.LABORATORY);
-        final Stream<String> general = Stream.concat(Stream.concat(unchecked, unplaced), relayed);
+        final Stream<String> general = Stream.concat(unplaced, relayed);
         return Stream.concat(general, idle.entrySet().stream().map(each ->
                 String.join(", ", each.getValue())
                 + (each.getValue().size() == 1 ? " has" : " have") + " no effect in "
@@ -61,15 +60,6 @@ final class ParameterEffects {
                         ? Optional.empty()
                         : NetworkFiles.find(params.get(Network.KEY))
                                 .unusedPlaces(Integer.parseInt(nodes));
-    }
-
-    /** Returns a sentence for each {@code KEY=VALUE} that a later one of its key replaces. */
-    static List<String> replaced(final List<String> pairs) {
-        final Map<String, String> last = new HashMap<>();
-        pairs.forEach(pair -> last.put(pair.replaceFirst("=.*", ""), pair));
-        return pairs.stream().filter(pair -> !last.containsValue(pair)).map(pair -> pair
-                + " has no effect: " + last.get(pair.replaceFirst("=.*", "")) + " replaces it")
-                .toList();
     }
 
     /** Returns a sentence for each of JMH's typed options that is idle in some of these cases. */
@@ -100,7 +90,7 @@ final class ParameterEffects {
         return cases.stream().anyMatch(each -> each.declaration().members().areProcesses());
     }
 
-    private static boolean concernsTheJvm(final Options typed) {
+    static boolean concernsTheJvm(final Options typed) {
         return typed.getJvmArgs().hasValue() || typed.getJvmArgsAppend().hasValue()
                 || typed.getJvmArgsPrepend().hasValue() || typed.getProfilers().stream()
                         .anyMatch(each -> !each.getKlass()

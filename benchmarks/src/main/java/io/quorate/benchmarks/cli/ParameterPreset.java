@@ -6,11 +6,9 @@ import io.quorate.benchmarks.input.TomlTable;
 import io.quorate.internal.text.TypoSuggestion;
 import io.quorate.node.ConfigException;
 import io.quorate.results.network.Network;
-import io.quorate.results.run.Spellings;
 import io.quorate.server.cli.BadInputException;
 import java.io.File;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -18,8 +16,6 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import tools.jackson.core.JacksonException;
-import tools.jackson.databind.JsonNode;
 
 /**
  * A named set of values for JMH parameters. It comes from this jar, from a TOML file or from a
@@ -89,10 +85,11 @@ public record ParameterPreset(String name, SortedMap<String, List<String>> param
         }
         if (TomlFiles.isToml(word) && !isList) {
             final Path file = Path.of(word);
-            return parse(TomlFiles.label(file), text(file), word).withNetworksBeside(file);
+            return new ParameterPreset(TomlFiles.label(file),
+                    withPathsBeside(file, parse("", text(file), word).params));
         }
         if (word.contains("=")) {
-            return typed(Spellings.withoutInnerCommas(word));
+            return typed(GivenParameters.withoutInnerCommas(word));
         }
         throw new BadInputException(word + " is not a preset, a .toml or .properties file, or a"
                 + " list such as heartbeat=10ms,nodes=5; did you mean "
@@ -100,29 +97,24 @@ public record ParameterPreset(String name, SortedMap<String, List<String>> param
                 + "? Presets: " + String.join(", ", SHIPPED));
     }
 
-    /** A file names the file of its network relative to its own folder. */
-    private ParameterPreset withNetworksBeside(final Path file) {
+    /** A file names the file of its network, and a server, relative to its own folder. */
+    static SortedMap<String, List<String>> withPathsBeside(final Path file,
+            final Map<String, List<String>> params) {
         final SortedMap<String, List<String>> resolved = new TreeMap<>(params);
-        resolved.computeIfPresent(Network.KEY, (key, values) -> values.stream()
-                .map(value -> TomlFiles.isToml(value) ? file.resolveSibling(value).toString()
-                        : value).toList());
-        return new ParameterPreset(name, resolved);
+        resolved.replaceAll((key, values) -> values.stream().map(value -> key.equals("server")
+                || key.equals(Network.KEY) && TomlFiles.isToml(value)
+                        ? file.resolveSibling(value).toString() : value).toList());
+        return resolved;
     }
 
     private static ParameterPreset typed(final String word) {
-        final SortedMap<String, List<String>> params = new TreeMap<>();
-        for (final String pair : word.split(",", -1)) {
-            final int at = pair.indexOf('=');
-            if (at < 1 || at == pair.length() - 1) {
-                throw new BadInputException("'" + pair + "' in " + word
-                        + " is not key=value; for example: heartbeat=10ms,nodes=5");
-            }
-            requireKnown(pair.substring(0, at), word);
-            params.put(pair.substring(0, at), List.of(pair.substring(at + 1)));
-        }
-        GivenParameters.requireDistinct(params);
-        return new ParameterPreset(label(word), params, List.of(),
-                ParameterEffects.replaced(List.of(word.split(",", -1))));
+        final SortedMap<String, List<String>> params =
+                new TreeMap<>(GivenParameters.parse(List.of(word.split(",", -1))));
+        params.forEach((key, values) -> {
+            requireKnown(key, List.of());
+            GivenParameters.requireValid(key, values);
+        });
+        return new ParameterPreset(label(word), params);
     }
 
     private static ParameterPreset ofFlags(final String word) {
@@ -143,67 +135,37 @@ public record ParameterPreset(String name, SortedMap<String, List<String>> param
         return label.substring(0, Math.min(label.length(), LABEL_MAX));
     }
 
-    private static String text(final Path file) {
+    static String text(final Path file) {
         try {
             return TomlFiles.read(file);
         } catch (final ConfigException e) {
-            throw new BadInputException("cannot read the configuration " + file + ": "
-                    + e.getMessage(), e);
+            throw new BadInputException(e.getMessage(), e);
         }
     }
 
     static ParameterPreset parse(final String name, final String text, final String where) {
-        final SortedMap<String, List<String>> params = new TreeMap<>();
-        add("", tree(text, where), params, where);
+        final TomlTable table = TomlTable.parse("a configuration", where, text);
+        final SortedMap<String, List<String>> params = new TreeMap<>(table.lists());
+        params.forEach((key, values) -> {
+            try {
+                requireKnown(key, List.of());
+                GivenParameters.requireValid(key, values);
+            } catch (final BadInputException e) {
+                throw table.wrongAt(key, e.getMessage());
+            }
+        });
         return new ParameterPreset(name, params);
     }
 
-    /** TOML reads a key such as {@code check.interval} as a table with one key. */
-    private static void add(final String prefix, final JsonNode table,
-            final Map<String, List<String>> params, final String where) {
-        for (final var entry : table.properties()) {
-            final String key = prefix + entry.getKey();
-            if (entry.getValue().isObject() && !entry.getValue().isEmpty()) {
-                add(key + ".", entry.getValue(), params, where);
-            } else {
-                requireKnown(key, where);
-                params.put(key, values(key, entry.getValue(), where));
-            }
-        }
-    }
-
-    private static JsonNode tree(final String text, final String where) {
-        try {
-            return TomlTable.TOML.readTree(text);
-        } catch (final JacksonException e) {
-            throw new BadInputException(where + " is not valid TOML: line "
-                    + (e.getLocation() == null ? "?" : e.getLocation().getLineNr())
-                    + ": " + e.getOriginalMessage(), e);
-        }
-    }
-
-    private static List<String> values(final String key, final JsonNode value,
-            final String where) {
-        final List<String> values = new ArrayList<>();
-        if (value.isArray()) {
-            value.forEach(each -> values.add(each.asString("")));
-        } else if (value.isValueNode()) {
-            values.add(value.asString(""));
-        }
-        if (values.isEmpty() || values.contains("")) {
-            throw new BadInputException(where + ": " + key
-                    + " must be a value or a list of values");
-        }
-        return values;
-    }
-
-    private static void requireKnown(final String key, final String where) {
+    /** Refuses a key that is no parameter of any benchmark, no setting, and none of the others. */
+    static void requireKnown(final String key, final List<String> others) {
         final Set<String> known = BenchmarkCatalogue.paramNames();
+        known.addAll(others);
         if (!known.contains(key) && MemberSettings.keyOf(key).isEmpty()) {
             known.addAll(MemberSettings.names());
-            throw new BadInputException(where + ": there is no key " + key + "; did you mean "
+            throw new BadInputException("there is no key " + key + "; did you mean "
                     + TypoSuggestion.to(key, known) + "? Keys are the parameters that \"quorate"
-                    + " list\" shows, and the settings of docs/reference/settings.md");
+                    + " list NAME\" shows, and the settings of docs/reference/settings.md");
         }
     }
 

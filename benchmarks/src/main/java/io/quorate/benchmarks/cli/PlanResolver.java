@@ -4,24 +4,24 @@ import io.quorate.benchmarks.cluster.Fault;
 import io.quorate.benchmarks.input.Measures.Trait;
 import io.quorate.benchmarks.input.MemberSettings;
 import io.quorate.benchmarks.input.Members;
+import io.quorate.benchmarks.input.SettingsInForce;
 import io.quorate.benchmarks.process.SshHosts;
 import io.quorate.benchmarks.process.TestHosts;
-import io.quorate.detector.DetectorKind;
+import io.quorate.node.NodeConfig;
 import io.quorate.raft.Configuration;
 import io.quorate.results.Links;
+import io.quorate.results.run.Parameters;
 import io.quorate.results.run.Quantity;
-import io.quorate.results.run.Spellings;
+import io.quorate.server.cli.BadInputException;
 import java.io.PrintWriter;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
-import java.util.stream.Collectors;
 import org.openjdk.jmh.runner.options.OptionsBuilder;
 
 /**
@@ -30,34 +30,22 @@ import org.openjdk.jmh.runner.options.OptionsBuilder;
  * together, so that what it adds makes no difference between them.
  */
 final class PlanResolver {
-    private static final int HEARTBEATS_IN_A_TIMEOUT = 3;
     private static final String FAULT = "fault";
 
     private final HostsOptions hosts;
     private final List<String> typed;
     private final Set<String> notes = new LinkedHashSet<>();
+    private final Map<BenchmarkCase, String> impossible = new LinkedHashMap<>();
     private List<Side> sides = List.of();
 
-    /**
-     * The cases of one configuration.
-     *
-     * @param name          for notes; empty if there is only one
-     * @param takesSettings false if its forks know only the parameters that benchmarks declare
-     */
-    record Side(String name, List<BenchmarkCase> cases, GivenParameters given,
-            boolean takesSettings) {
-        Side(final String name, final List<BenchmarkCase> cases, final GivenParameters given) {
-            this(name, cases, given, true);
-        }
-
+    /** The cases of one configuration, and the parameters that were given for them. */
+    record Side(List<BenchmarkCase> cases, Map<String, List<String>> given) {
         private Side changed(final UnaryOperator<BenchmarkCase> change) {
-            return new Side(name, BenchmarkCase.distinct(cases.stream().map(change).map(each ->
-                    takesSettings ? each : each.without(each.furtherSettings().keySet()))), given,
-                    takesSettings);
+            return new Side(cases.stream().map(change).toList(), given);
         }
 
         private boolean leavesOpen(final String parameter) {
-            return !given.names().contains(parameter);
+            return !given.containsKey(parameter);
         }
     }
 
@@ -67,9 +55,10 @@ final class PlanResolver {
         this.typed = typed;
     }
 
-    /** Resolves a command with one side. */
-    List<BenchmarkCase> resolve(final List<BenchmarkCase> cases, final GivenParameters given) {
-        return resolve(List.of(new Side("", cases, given))).get(0);
+    /** Resolves a command with one side. It leaves out the cases that are {@link #impossible}. */
+    List<BenchmarkCase> resolve(final List<BenchmarkCase> cases,
+            final Map<String, List<String>> given) {
+        return resolve(List.of(new Side(cases, given))).getFirst();
     }
 
     /**
@@ -78,26 +67,16 @@ final class PlanResolver {
      * @throws BadInputException if one cannot run
      */
     List<List<BenchmarkCase>> resolve(final List<Side> asked) {
-        sides = asked.stream().map(this::withDetector).toList();
+        sides = asked;
         SshHostLauncher.defaults(hosts.count())
                 .forEach((name, value) -> setUnlessGiven(name, value, each -> true));
         chooseSilentFault();
-        fitTimeouts();
         chooseLinksOfRelay();
-        FailoverDelay.obstacle(all(), typed).ifPresent(this::removeDelayOfFailovers);
         check();
         fallBackToLoopback();
         change(this::afterTheStart);
         change(PlanResolver::withTimeOfDetection);
         return sides.stream().map(Side::cases).toList();
-    }
-
-    /** Checks cases whose detectors, timeouts and estimates a command has planned itself. */
-    List<BenchmarkCase> accept(final List<BenchmarkCase> planned, final GivenParameters given) {
-        sides = List.of(new Side("", planned, given));
-        check();
-        fallBackToLoopback();
-        return all();
     }
 
     private List<BenchmarkCase> all() {
@@ -118,70 +97,16 @@ final class PlanResolver {
         return !before.equals(all().stream().map(BenchmarkCase::id).toList());
     }
 
-    /** Returns the detector that reads these settings, unless they name one themselves. */
-    static Optional<String> impliedDetector(final Set<String> given) {
-        final List<List<DetectorKind>> readers = given.stream()
-                .filter(IdleParameters.READERS::containsKey).map(IdleParameters.READERS::get)
-                .toList();
-        final List<DetectorKind> kinds = readers.stream()    // one that is needed anyway will do
-                .map(each -> each.stream().filter(kind -> readers.contains(List.of(kind)))
-                        .findFirst().orElse(each.get(0)))
-                .distinct().sorted().toList();
-        return kinds.isEmpty() || given.contains(MemberSettings.DETECTOR) ? Optional.empty()
-                : Optional.of(DetectorKind.label(kinds).replace(',', '+'));
-    }
-
-    private Side withDetector(final Side side) {
-        final String detector = impliedDetector(side.given.names()).orElse(null);
-        return detector == null ? side : side.changed(each -> {
-            if (!each.declaration().members().takeSettings()
-                    || detector.equals(each.declaration().settings()
-                            .get(MemberSettings.DETECTOR))) {
-                return each;
-            }
-            note((side.name.isEmpty() ? "" : side.name + ": ") + "running with detector=" + detector
-                    + ", which reads " + side.given.names().stream()
-                            .filter(IdleParameters.READERS::containsKey).sorted()
-                            .collect(Collectors.joining(", ")));
-            return each.with(MemberSettings.DETECTOR, detector);
-        });
-    }
-
     private void chooseSilentFault() {
         final Predicate<BenchmarkCase> isKill = each -> each.declaration().members()
                 == Members.PROCESSES && Fault.KILL9.label().equals(each.params().get(FAULT));
-        final boolean asksForDetection = all().stream().filter(isKill)
-                .flatMap(each -> each.furtherSettings().keySet().stream())
+        final boolean asksForDetection = sides.stream()
+                .flatMap(side -> side.given.keySet().stream())
                 .anyMatch(key -> key.matches("heartbeat|election-timeout|detector")
-                        || IdleParameters.READERS.containsKey(key));
+                        || SettingsInForce.READERS.containsKey(key));
         if (asksForDetection && setUnlessGiven(FAULT, Fault.PAUSE.label(), isKill)) {
             note("running with fault=pause, because no interval matters after kill -9");
         }
-    }
-
-    /** All heartbeats of a benchmark get the same timeouts, so that only the heartbeat varies. */
-    private void fitTimeouts() {
-        final Map<String, Double> longestMs = sides.stream()
-                .filter(side -> side.leavesOpen(Spellings.TIMEOUT))
-                .flatMap(side -> side.cases.stream())
-                .filter(each -> millis(each.settings().getOrDefault(MemberSettings.HEARTBEAT, ""))
-                        >= millis(MemberSettings.timeoutIn(each.settings()).split("\\.\\.", 2)[0]))
-                .collect(Collectors.toMap(each -> each.benchmark().getUsername(),
-                        each -> millis(each.settings().get(MemberSettings.HEARTBEAT)), Math::max,
-                        TreeMap::new));
-        longestMs.forEach((benchmark, heartbeatMs) -> {
-            final long minMs = (long) Math.ceil(HEARTBEATS_IN_A_TIMEOUT * heartbeatMs);
-            final String timeout = minMs + "ms.." + 2 * minMs + "ms";
-            if (heartbeatMs <= millis("1min") && setUnlessGiven(Spellings.TIMEOUT, timeout,
-                    each -> each.benchmark().getUsername().equals(benchmark))) {
-                note("running with election-timeout=" + timeout + ", because the default is too"
-                        + " short for these heartbeats");
-            }
-        });
-    }
-
-    private static double millis(final String duration) {
-        return Quantity.of(duration).map(time -> time.amount().doubleValue()).orElse(0.0);
     }
 
     private static boolean isOnTestHosts(final BenchmarkCase each) {
@@ -205,18 +130,37 @@ final class PlanResolver {
         }
     }
 
-    private void removeDelayOfFailovers(final String obstacle) {
-        note(FailoverDelay.note(obstacle));
-        change(FailoverDelay::without);
-    }
-
     private void check() {
         final List<String> ofHosts = SshHostLauncher.review(all(), hosts.count());
-        BenchmarkCatalogue.check(all());
+        all().forEach(BenchmarkCatalogue::checkOptions);
+        all().forEach(each -> BenchmarkCatalogue.whyNot(each)
+                .ifPresent(why -> impossible.put(each, why)));
+        sides = sides.stream().map(side -> new Side(side.cases.stream()
+                .filter(each -> !impossible.containsKey(each)).toList(), side.given)).toList();
+        impossible.forEach((each, why) -> {
+            if (sides.size() > 1 || !isCovered(each)) {
+                throw new BadInputException(why);
+            }
+        });
         notes.addAll(ofHosts);
         notes.addAll(SshHostLauncher.notesOn(SshHosts.givenFacts()));
         sides.forEach(side ->
-                notes.addAll(ParameterEffects.notes(side.cases, side.given.merged())));
+                notes.addAll(ParameterEffects.notes(side.cases, side.given)));
+    }
+
+    /** Whether each value that was given for a case is measured in another one of its benchmark. */
+    private boolean isCovered(final BenchmarkCase lost) {
+        final List<Map<String, String>> others = all().stream()
+                .filter(each -> each.benchmark().equals(lost.benchmark()))
+                .map(BenchmarkCase::shown).toList();
+        return !others.isEmpty() && Parameters.only(sides.getFirst().given.keySet(), lost.shown())
+                .entrySet().stream().allMatch(value -> others.stream()
+                        .anyMatch(other -> other.entrySet().contains(value)));
+    }
+
+    /** Returns the combinations that cannot run although each of their values can, and why. */
+    Map<BenchmarkCase, String> impossible() {
+        return impossible;
     }
 
     /** JMH counts what a fork does to start its cluster as part of the first iteration. */
@@ -239,10 +183,11 @@ final class PlanResolver {
         if (!each.declaration().has(Trait.STOPS_LEADER)) {
             return each;
         }
-        final double detectionSeconds = MemberSettings.detectionNsMax(MemberSettings
-                .parse(each.settings(), Configuration.VOTERS_MAX).timing()) / 1e9;
-        final double calmSeconds =
-                Integer.parseInt(each.params().getOrDefault("calmMs", "0")) / 1e3;
+        final NodeConfig.Timing timing = MemberSettings
+                .parse(MemberSettings.of(each.params()), Configuration.VOTERS_MAX).timing();
+        final double detectionSeconds = (each.params().containsKey(Parameters.CHECK_TIMEOUT)
+                ? MemberSettings.checksNs(timing) : timing.electionTimeoutNsMin()) / 1e9;
+        final double calmSeconds = Quantity.millis(each.params().getOrDefault("calm", "0")) / 1e3;
         return each.describedAs(each.title(),
                 each.seconds() + each.iterations() * (detectionSeconds + calmSeconds));
     }

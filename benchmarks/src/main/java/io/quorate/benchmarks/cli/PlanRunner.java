@@ -2,19 +2,27 @@ package io.quorate.benchmarks.cli;
 
 import io.quorate.benchmarks.ForkSeed;
 import io.quorate.benchmarks.cli.MeasurementPlan.Turn;
+import io.quorate.benchmarks.process.SshHosts;
+import io.quorate.results.AtomicFileWriter;
 import io.quorate.results.ResultsException;
+import io.quorate.results.host.Environment;
+import io.quorate.results.run.ForkLedger;
 import io.quorate.results.run.InterruptedRun;
 import io.quorate.results.run.JmhJson;
 import io.quorate.results.run.PendingFork;
 import io.quorate.results.run.RecordedRun;
 import io.quorate.results.run.RunFolder;
+import io.quorate.results.run.RunInfo;
 import io.quorate.results.run.RunJournal;
+import io.quorate.results.view.Figures;
 import io.quorate.server.cli.BadInputException;
 import java.io.Closeable;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,9 +30,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
-import java.util.function.Consumer;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import org.agrona.CloseHelper;
 import org.openjdk.jmh.infra.BenchmarkParams;
 import org.openjdk.jmh.results.BenchmarkResult;
@@ -34,8 +40,8 @@ import org.openjdk.jmh.runner.options.TimeValue;
 
 /**
  * Runs the forks of a {@link MeasurementPlan} in its order, gives each a seed of its own, and
- * records them. Each fork has a result file of its own, so an interrupted run can go on without
- * repeating any.
+ * records them. Each fork has a result file of its own and a line in a {@link ForkLedger}, so an
+ * interrupted or an edited plan can go on without repeating any.
  */
 public final class PlanRunner implements AutoCloseable {
     private static final int ROUNDS_MIN = 2;
@@ -77,12 +83,61 @@ public final class PlanRunner implements AutoCloseable {
         }
     }
 
-    /** Runs or resumes a plan with a line of progress, and returns the folder of each side. */
-    public static List<Path> record(final MeasurementPlan plan, final boolean isResumed) {
-        try (PlanRunner runner = open(plan, isResumed)) {
-            runner.measure(ProgressLine.of(runner.forksLeft()));
-            return runner.finish();
+    /**
+     * Opens the run of a plan's file, which has one side. It resumes {@code earlier} if that was
+     * interrupted and has the same cells. Else the new run takes over the forks that it wants.
+     *
+     * @param earlier see {@link #earlierRun}
+     */
+    static PlanRunner open(final MeasurementPlan plan, final String text,
+            final Optional<InterruptedRun> earlier) {
+        final MeasurementPlan.Side side = plan.sides().getFirst();
+        final boolean isSame = earlier.filter(run -> !run.isFinished()
+                && RunInfo.read(run.path()).commandLine().equals(plan.commandLine())
+                && RunInfo.read(run.path()).git().equals(side.starter().git())
+                && RunJournal.read(run.path()).cases().equals(side.caseIds())
+                && wantedForks(side, run.path()).equals(ForkLedger.read(run.path()).forks()))
+                .isPresent();
+        final PlanRunner runner = open(plan, isSame);
+        try {
+            final Path folder = runner.folders().getFirst();
+            AtomicFileWriter.replace(folder.resolve(RunFolder.PLAN), text);
+            side.view().write(folder);
+            earlier.filter(_ -> !isSame).map(InterruptedRun::path).ifPresent(run -> {
+                new ForkProcesses(run).kill();
+                ForkLedger.takeOver(run, wantedForks(side, run), folder);
+                final RunJournal before = RunJournal.read(run);
+                final RunJournal now = RunJournal.read(folder);
+                new RunJournal(now.cases(), now.code(), now.notes(), before.failures().stream()
+                        .filter(fork -> now.cases().contains(fork.of())).toList(),
+                        before.codeOfCases()).write(folder);
+            });
+            return runner;
+        } catch (final RuntimeException e) {
+            runner.close();
+            throw e;
         }
+    }
+
+    /** Finds the newest run of a plan's file with this name, on this machine and of this code. */
+    static Optional<InterruptedRun> earlierRun(final MeasurementPlan.Side side) {
+        final Environment here = Environment.capture(RunRecorder.results());
+        return InterruptedRun.named(RunRecorder.results(), side.name()).filter(run -> {
+            final Environment there = Environment.read(run.path());
+            return Files.exists(run.path().resolve(RunFolder.PLAN)) && hasSameCode(side, run.path())
+                    && !ForkLedger.read(run.path()).forks().isEmpty()
+                    && there.fact("host", "name").equals(here.fact("host", "name"))
+                    && there.processorDifferences(here).isEmpty()
+                    && Environment.hostDifferences(there.hosts(), SshHosts.givenFacts()).isEmpty();
+        }).findFirst();
+    }
+
+    /** Returns the forks of a run that count for these cases, in the order in which they ran. */
+    static List<ForkLedger.Fork> wantedForks(final MeasurementPlan.Side side, final Path run) {
+        final List<ForkLedger.Fork> forks = ForkLedger.read(run).forks();
+        return side.cases().stream()
+                .flatMap(each -> forks.stream().filter(each::isMeasuredBy).limit(each.forks()))
+                .sorted(Comparator.comparingInt(ForkLedger.Fork::number)).toList();
     }
 
     private void begin(final MeasurementPlan.Side side) {
@@ -90,6 +145,7 @@ public final class PlanRunner implements AutoCloseable {
         recorders.add(new RunRecorder(folder));
         new RunJournal(side.caseIds(), CodeChecksum.of(side.starter().code()), plan.notes(),
                 List.of()).write(folder.path());
+        side.view().write(folder.path());
     }
 
     private void resume() {
@@ -105,7 +161,6 @@ public final class PlanRunner implements AutoCloseable {
         runs.forEach(run -> recorders.add(new RunRecorder(run.resume())));
     }
 
-    /** Forks are known by their numbers, which would stand for other cases in another plan. */
     private static void requireSameCases(final MeasurementPlan.Side side, final Path run) {
         if (!RunJournal.read(run).cases().equals(side.caseIds())) {
             throw new BadInputException(run + " was started with different parameters, which its"
@@ -115,7 +170,7 @@ public final class PlanRunner implements AutoCloseable {
     }
 
     /** Returns whether new forks would run the code with which that run began. */
-    static boolean hasSameCode(final MeasurementPlan.Side side, final Path run) {
+    private static boolean hasSameCode(final MeasurementPlan.Side side, final Path run) {
         final RunJournal journal = RunJournal.read(run);
         return CodeChecksum.of(side.starter().code()).equals(journal.code()) && side.cases()
                 .stream().filter(each -> journal.codeOfCases().containsKey(each.id()))
@@ -137,7 +192,10 @@ public final class PlanRunner implements AutoCloseable {
     }
 
     private List<Turn> left() {
-        return turns.stream().filter(turn -> !JmhJson.isWhole(resultFile(turn))).toList();
+        final List<List<ForkLedger.Fork>> done =
+                folders().stream().map(run -> ForkLedger.read(run).forks()).toList();
+        return turns.stream().filter(turn -> done.get(turn.side()).stream()
+                .filter(turn.of()::isMeasuredBy).count() <= turn.round()).toList();
     }
 
     /**
@@ -181,7 +239,7 @@ public final class PlanRunner implements AutoCloseable {
             }
         } finally {
             if (earlier > 0) {
-                output.println("# JMH's table lacks the forks from before the interruption ("
+                output.println("# JMH's table lacks the forks that were measured earlier ("
                         + earlier + "); the summary below it includes them");
             }
             output.endRun(results.entrySet().stream()
@@ -227,8 +285,12 @@ public final class PlanRunner implements AutoCloseable {
         requireSameCode(plan.sides().get(turn.side()), folder.path());
         final long startNs = System.nanoTime();
         final List<String> flags = new ArrayList<>(folder.jvmArgs());
-        flags.add("-D" + ForkSeed.PROPERTY + "=" + turn.number());
-        final PendingFork pending = PendingFork.begin(folder.path(), resultFile(turn));
+        final int number = ForkLedger.read(folder.path()).forks().stream()
+                .mapToInt(fork -> fork.number() + 1).reduce(turn.number(), Math::max);
+        flags.add("-D" + ForkSeed.PROPERTY + "=" + number);
+        final Path file = folder.jmhFile(number);
+        final long beganMs = System.currentTimeMillis();
+        final PendingFork pending = PendingFork.begin(folder.path(), file);
         final CompletableFuture<?> overdue = new ForkProcesses(folder.path()).reportAfter(
                 Duration.ofMinutes(1).plusSeconds(OVERDUE_FACTOR * seconds(List.of(turn))),
                 text -> System.err.println("\nquorate: " + text));
@@ -238,14 +300,18 @@ public final class PlanRunner implements AutoCloseable {
                 if (turn.round() == 0) {
                     starter.warmUp(turn.of(), output);
                 }
-                return starter.run(turn.of(), flags, resultFile(turn), output);
+                return starter.run(turn.of(), flags, file, output);
             });
-            requireWhole(resultFile(turn), folder);
+            requireWhole(file, folder);
+            JmhJson.replaceParams(file, (_, _) -> turn.of().params());
             if (!starter.codeOf(turn.of()).isEmpty()) {
                 RunJournal.read(folder.path())
                         .withCode(turn.of().id(), CodeChecksum.of(starter.codeOf(turn.of())))
                         .write(folder.path());
             }
+            ForkLedger.add(folder.path(), new ForkLedger.Fork(turn.of().benchmark().getUsername(),
+                    turn.of().params(), turn.of().method(), number,
+                    ForkLedger.sitting(folder.path()), beganMs, System.currentTimeMillis()));
             pending.keep();
             measured.forEach(result -> results
                     .computeIfAbsent(result.getParams(), params -> new ArrayList<>())
@@ -309,10 +375,6 @@ public final class PlanRunner implements AutoCloseable {
         return recorders.get(turn.side()).folder();
     }
 
-    private Path resultFile(final Turn turn) {
-        return folder(turn).jmhFile(turn.number() - 1);
-    }
-
     /** Returns what the forks of each side have observed so far. */
     public List<RecordedRun> soFar() {
         return recorders.stream().map(each -> each.folder().soFar()).toList();
@@ -327,6 +389,7 @@ public final class PlanRunner implements AutoCloseable {
     public List<Path> finish() {
         recorders.forEach(recorder -> recorder.folder().seal());
         recorders.forEach(recorder -> recorder.folder().finish());
+        folders().forEach(run -> Figures.writeCsv(RecordedRun.open(run)));
         return folders();
     }
 
@@ -341,39 +404,6 @@ public final class PlanRunner implements AutoCloseable {
             if (isNothing) {
                 recorder.folder().discardIfEmpty();
             }
-        }
-    }
-
-    /** The processes that write into a run's folder: its forks, and a JMH that starts them. */
-    record ForkProcesses(Path run) {
-        private List<ProcessHandle> find() {
-            final String flag = "-D" + RunFolder.PROPERTY + "=" + run.toAbsolutePath() + " ";
-            return ProcessHandle.allProcesses()
-                    .filter(process -> process.info().commandLine().orElse("").contains(flag))
-                    .toList();
-        }
-
-        /** Kills those that an interrupted runner has left. They would count as further forks. */
-        void kill() {
-            find().forEach(ProcessHandle::destroyForcibly);
-        }
-
-        /** Returns a future that kills them as it completes after {@code delay}. */
-        CompletableFuture<Void> killAfter(final Duration delay) {
-            final CompletableFuture<Void> over = new CompletableFuture<Void>()
-                    .completeOnTimeout(null, delay.toMillis(), TimeUnit.MILLISECONDS);
-            var _ = over.thenRun(this::kill);
-            return over;
-        }
-
-        /** Names the processes after {@code delay}, unless the future is cancelled before. */
-        CompletableFuture<Void> reportAfter(final Duration delay, final Consumer<String> report) {
-            return CompletableFuture.runAsync(() -> report.accept("this fork has run for "
-                    + delay.toSeconds() + " s, far longer than expected."
-                    + " If it is stuck, stop it with:"
-                    + " kill -9" + find().stream().map(process -> " " + process.pid())
-                            .collect(Collectors.joining())),
-                    CompletableFuture.delayedExecutor(delay.toMillis(), TimeUnit.MILLISECONDS));
         }
     }
 }

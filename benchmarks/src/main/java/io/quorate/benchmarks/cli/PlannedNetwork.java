@@ -4,9 +4,8 @@ import io.quorate.benchmarks.input.Measures.Trait;
 import io.quorate.benchmarks.network.NetworkFiles;
 import io.quorate.results.Links;
 import io.quorate.results.network.Network;
+import io.quorate.results.run.Series;
 import java.util.List;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import org.openjdk.jmh.runner.options.OptionsBuilder;
 
 /**
@@ -36,27 +35,22 @@ final class PlannedNetwork {
                 && Links.HOSTS.label().equals(each.params().get(Links.KEY)));
     }
 
-    /** Returns the cases with their networks in full; those that become equal run once. */
+    /** Returns the cases with their networks in full. */
     static List<BenchmarkCase> resolve(final List<BenchmarkCase> cases) {
-        if (cases.stream().noneMatch(each -> Network.isAskedFor(each.params()))) {
-            return cases;
-        }
-        return BenchmarkCase.distinct(
-                cases.stream()
-                        .map(each -> Network.isAskedFor(each.params()) ? resolve(each) : each));
+        return cases.stream().map(each -> Series.isOurs(each.benchmark().getUsername())
+                && Network.isAskedFor(each.params()) ? resolve(each) : each).toList();
     }
 
     /**
      * Also lets a call complete one window, or an iteration of window 1 takes 1,024 round trips.
      */
     private static BenchmarkCase resolve(final BenchmarkCase named) {
-        final SortedMap<String, String> params = new TreeMap<>(named.params());
-        params.computeIfPresent(Network.KEY, (key, word) -> NetworkFiles.find(word).toString());
-        final String window = params.getOrDefault("window", "");
+        final BenchmarkCase whole = named.with(Network.KEY, NetworkFiles
+                .find(named.params().getOrDefault(Network.KEY, Network.NONE.name())).toString());
+        final String window = named.params().getOrDefault("window", "");
         return !named.declaration().has(Trait.COUNTS_PER_CALL) || !window.matches("[1-9]\\d{0,8}")
-                || named.options().getOperationsPerInvocation().hasValue() ? named.with(params)
-                        : named.with(params).with(new OptionsBuilder()
-                                .operationsPerInvocation(
-                                        Math.min(PER_CALL_MAX, Integer.parseInt(window))));
+                || named.options().getOperationsPerInvocation().hasValue() ? whole
+                        : whole.with(new OptionsBuilder().operationsPerInvocation(
+                                Math.min(PER_CALL_MAX, Integer.parseInt(window))));
     }
 }

@@ -1,10 +1,12 @@
 package io.quorate.benchmarks.cli;
 
+import java.io.Console;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.Deque;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.infra.BenchmarkParams;
 import org.openjdk.jmh.infra.IterationParams;
@@ -43,7 +45,12 @@ public final class ProgressLine implements OutputFormat {
 
     /** Progress of that many stages, on standard output. */
     public static ProgressLine of(final int stages) {
-        return new ProgressLine(System.out, QuickCommand.isTerminal(), stages);
+        return new ProgressLine(System.out, isOnTerminal(), stages);
+    }
+
+    /** Returns whether this program's input and output are those of a terminal. */
+    static boolean isOnTerminal() {
+        return Optional.ofNullable(System.console()).filter(Console::isTerminal).isPresent();
     }
 
     /** Progress of that many stages. */

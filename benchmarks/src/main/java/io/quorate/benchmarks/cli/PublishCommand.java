@@ -1,10 +1,16 @@
 package io.quorate.benchmarks.cli;
 
 import io.quorate.results.AtomicFileWriter;
+import io.quorate.results.compare.RunNotes;
+import io.quorate.results.host.Environment;
 import io.quorate.results.peers.ComparedSystems;
 import io.quorate.results.peers.Headline;
 import io.quorate.results.run.RecordedRun;
 import io.quorate.results.run.RedactedRunCopy;
+import io.quorate.results.run.RunInfo;
+import io.quorate.results.view.Pivot;
+import io.quorate.results.view.PivotPlots;
+import io.quorate.results.view.PivotTables;
 import io.quorate.server.cli.BadInputException;
 import io.quorate.server.cli.ExitCode;
 import io.quorate.server.cli.Verb;
@@ -17,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
@@ -116,9 +123,28 @@ final class PublishCommand extends Verb {
             }
         }
         try (Stream<Path> runs = Files.list(home.resolve(RECORDED))) {
-            runs.filter(Files::isDirectory).forEach(run -> pages.put(run.resolve("README.md"),
-                    new RunSummary(run).markdown().strip() + "\n"));
+            runs.filter(Files::isDirectory).map(RecordedRun::open).forEach(run -> {
+                pages.put(run.path().resolve("README.md"), readMe(run));
+                if (run.peerTables().isEmpty()) {
+                    new PivotPlots(Pivot.of(List.of(run))).together().stream().limit(1).forEach(
+                            plot -> pages.put(run.path().resolve(PageFigures.PICTURE),
+                                    plot.svg(2)));
+                }
+            });
         }
         return pages;
+    }
+
+    private static String readMe(final RecordedRun run) {
+        final Environment where = run.environment();
+        return "# " + run.path().getFileName() + "\n\n" + where.fact("cpu", "model") + ", "
+                + where.fact("cpu", "logical_count") + " processors, hypervisor: "
+                + where.fact("host", "hypervisor") + ", JDK " + where.fact("jvm", "version") + ", `"
+                + RunInfo.shellCommand(run.info().commandLine()) + "`\n\n"
+                + (!run.peerTables().isEmpty() ? "```\n" + run.peerTables().strip() + "\n```\n"
+                        : new PivotTables(Pivot.of(List.of(run)))
+                                .render(PivotTables.Format.MARKDOWN)
+                                + RunNotes.of(run).stream().map(note -> "\nNote: " + note + ".\n")
+                                        .collect(Collectors.joining()));
     }
 }

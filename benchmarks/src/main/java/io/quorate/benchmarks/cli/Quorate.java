@@ -40,18 +40,19 @@ import picocli.CommandLine.Command;
         Examples:
           quorate quick                                 what do the intervals change?
           quorate tune                                  choose a heartbeat and timeout
-          quorate run Election -p heartbeat=10ms,50ms   run and record one benchmark
+          quorate run election heartbeat=10ms,50ms      measure and record a grid
+          quorate run paper.toml                        the same from a plan's file
           quorate compare raft-default raft-fast        which configuration is better?
           quorate compare main HEAD                     is my patch slower?
-          quorate report                                write the latest run as an HTML page
+          quorate report --format latex                 tables and pictures of the latest run
           quorate node FILE                             run one member of a cluster
           quorate client FILE status                    show the status of each member
 
         More verbs:
           list         Lists the benchmarks, with their questions and parameters.
-          experiment   Plots how the heartbeat affects elections, failovers and commits.
           peers        Compares Quorate with other systems in one run.
           scenario     Injects faults into a cluster, and shows what its clients see.
+          sim          Checks safety under faults, in virtual time.
           doctor       Checks this host for problems that disturb measurements.
           init         Writes the settings and keys of a new cluster.
           keygen       Creates a private key, and prints its line for the list of trusted keys.
@@ -63,22 +64,19 @@ public final class Quorate {
     /** What {@code help --all} adds to the help. */
     private static final String OTHER_VERBS = """
             Verbs for Quorate's authors:
-              sim          Checks safety under faults, in virtual time.
               history      Checks linearizability under faults, with members in one JVM.
               endure       Checks safety under faults, with members as separate processes.
               gate         Checks a change for regressions, such as extra messages or system calls.
               publish      Adds recorded runs to the docs.
 
             Other spellings:
-              sweep        Measures a grid of heartbeats and timeouts; same as tune KEY=V1,V2.
               status       Same as client FILE status.
               members      Same as client FILE members.""";
     /** The first page of the help, in the order in which people need them. */
     private static final List<Class<? extends Verb>> FIRST_VERBS = List.of(QuickCommand.class,
             TuneCommand.class, RunCommand.class, CompareCommand.class, ReportCommand.class,
             NodeCommand.class, ClientCommand.class);
-    private static final List<Class<? extends Verb>> MORE_VERBS = List.of(SweepCommand.class,
-            ExperimentCommand.class,
+    private static final List<Class<? extends Verb>> MORE_VERBS = List.of(
             GateCommand.class, PublishCommand.class, RecoverCommand.class, ListCommand.class,
             SimCommand.class, DoctorCommand.class, ClientHistoryCommand.class, EndureCommand.class,
             ScenarioCommand.class, InitCommand.class, KeygenCommand.class, BackupCommand.class);
@@ -106,7 +104,7 @@ public final class Quorate {
             return help(OTHER_VERBS);
         }
         final String[] arguments = typed.length > 1 && typed[0].equals("help")
-                ? askingForHelp(typed) : meant(typed);
+                ? askingForHelp(typed) : typed;
         final String first = arguments.length == 0 ? "help" : arguments[0];
         if (first.equals("--version")) {
             out.println("quorate " + io.quorate.Quorate.version());
@@ -156,15 +154,6 @@ public final class Quorate {
                 .toArray(String[]::new);
     }
 
-    /** Changes the command {@code tune} to {@code sweep} if an argument lists values to try. */
-    static String[] meant(final String... typed) {
-        final String[] words = typed.clone();
-        if (Stream.of(words).anyMatch(SweepGrid::isAxis) && words[0].equals("tune")) {
-            words[0] = "sweep";
-        }
-        return words;
-    }
-
     /** Refuses a plain word that matches no command or benchmark, and suggests the nearest. */
     private static void refuseUnknown(final String word) {
         if (word.matches("\\w[\\w-]*") && BenchmarkCatalogue.matching(List.of(word), List.of())
@@ -172,7 +161,7 @@ public final class Quorate {
             final List<String> known = new ArrayList<>(ELSEWHERE);
             VERBS.forEach(verb -> known.add(name(verb)));
             BenchmarkCatalogue.matching(List.of(), List.of()).forEach(benchmark -> known.add(
-                    benchmark.getUserClassQName().replaceAll(".*\\.|Benchmark$", "")));
+                    BenchmarkCatalogue.className(benchmark)));
             throw new BadInputException(word + " is not a verb or a benchmark; did you mean "
                     + TypoSuggestion.to(word, known)
                     + "? See \"quorate help\" for the verbs and \"quorate list\" for the"

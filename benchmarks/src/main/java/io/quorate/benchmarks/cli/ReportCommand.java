@@ -1,154 +1,141 @@
 package io.quorate.benchmarks.cli;
 
+import io.quorate.results.compare.RunNotes;
 import io.quorate.results.page.HtmlReport;
+import io.quorate.results.run.EarlierRuns;
+import io.quorate.results.run.Figure;
+import io.quorate.results.run.ForkLedger;
+import io.quorate.results.run.InterruptedRun;
+import io.quorate.results.run.RecordedRun;
+import io.quorate.results.run.RunFolder;
+import io.quorate.results.run.RunView;
+import io.quorate.results.view.Figures;
+import io.quorate.results.view.Pivot;
+import io.quorate.results.view.PivotTables;
 import io.quorate.server.cli.BadInputException;
 import io.quorate.server.cli.ExitCode;
 import io.quorate.server.cli.Verb;
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
+import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code quorate report}: recorded runs as one HTML page. */
+/** {@code quorate report}: tables and pictures of recorded runs. */
 @Command(name = "report",
-        header = "Writes a report of recorded runs as one self-contained HTML page.",
+        header = "Prints a table of recorded runs, and writes their pictures and an HTML page.",
         synopsisHeading = "%nUsage: ",
         description = """
 
-        The page starts with the conclusion and one chart of the comparison. Distributions,
-        phases, percentile curves and tables follow, each with its data and the command that
-        produced it. If you name several runs, they appear in the same charts and are compared
-        with the first. Curves by heartbeat, offered load and window are also written as SVG files
-        next to the page.
+        The table goes to the standard output. The pictures are SVG files beside the page, named
+        like it: one with all metrics, and one that is 85 mm wide for each. If you name several
+        runs, "run" is one more parameter, and the page compares them with the first.
         """,
         footer = """
 
         Examples:
           quorate report
-          quorate report results/runs/A results/runs/B --out ab.html
-          quorate report --pictures pictures --figure distribution,phases""")
+          quorate report --x check.interval --lines nodes --format latex
+          quorate report --metric 'failover,failover p90' --where nodes=5 --format csv
+          quorate report results/runs/A results/runs/B --out ab.html""")
 final class ReportCommand extends Verb {
-    private static final long BROWSER_SECONDS = 60;
+    @Option(names = "--x", paramLabel = "KEY", description = "The parameter along the x axis.")
+    private String x;
+
+    @Option(names = "--lines", paramLabel = "KEY", split = ",",
+            description = "The parameters that tell curves apart, and the columns of the table.")
+    private List<String> lines = List.of();
+
+    @Option(names = "--metric", paramLabel = "NAME", split = ",",
+            description = "The figures to show, such as 'failover p99' or 'latency'.")
+    private List<String> metrics = List.of();
+
+    @Option(names = "--where", paramLabel = "KEY=V1,V2",
+            description = "Shows only the cells with one of these values.")
+    private List<String> where = List.of();
+
+    @Option(names = "--format", paramLabel = "FORMAT", defaultValue = "text",
+            description = "text (the default), markdown, latex or csv.")
+    private String format;
 
     @Option(names = "--out", paramLabel = "FILE",
-            description = "The file to write; default: report.html in the first run's folder.")
+            description = "The page to write; default: report.html in the first run's folder.")
     private Path file;
 
-    @Option(names = "--pictures", paramLabel = "DIRECTORY",
-            description = "Also saves each figure as PNG and SVG in this directory. Needs chromium"
-            + " on the PATH.")
-    private Path pictures;
-
-    @Option(names = "--figure", paramLabel = "ID", split = ",",
-            description = "The figures that --pictures saves, named as their files are but without"
-            + " -light or -dark and the extension; default: all.")
-    private List<String> wanted = List.of();
-
     @Parameters(arity = "0..*", paramLabel = "RUN",
-            description = "Folders of recorded runs; default: the latest run.")
-    private List<Path> runs = List.of();
+            description = "Folders of runs, or JSON files of JMH; default: the latest run.")
+    private List<Path> named = List.of();
 
     @Override
     public Integer call() {
-        if (pictures == null) {
-            IgnoredOptions.note(spec, "without --pictures DIRECTORY", "--figure");
+        final PivotTables.Format form = Stream.of(PivotTables.Format.values())
+                .filter(each -> each.name().equalsIgnoreCase(format)).findFirst()
+                .orElseThrow(() -> new BadInputException("--format must be text, markdown, latex or"
+                        + " csv, not '" + format + "'"));
+        if (file != null && file.toString().matches("(?i).*\\.(tex|csv|md|svg|txt)")) {
+            throw new BadInputException("--out names the HTML page; save the table with > " + file);
         }
-        final Path latest =
-                Path.of(System.getProperty("quorate.home", ""), "results", "runs", "latest");
-        final HtmlReport report = HtmlReport.of(runs.isEmpty() ? List.of(latest) : runs);
-        final Path place = file == null ? report.place() : file;
-        report.write(place);
-        out().println(report.figures() + " figures in " + place);
-        report.plots().forEach(plot ->
-                out().println("picture " + plot.writeSvg(place.toAbsolutePath().getParent())));
-        if (pictures != null) {
-            exportImages(place, chosen(report.ids()), pictures)
-                    .forEach(picture -> out().println("picture " + picture));
+        if (named.size() == 1 && EarlierRuns.isSweep(named.getFirst())) {
+            IgnoredOptions.note(spec, "with a sweep, which has only a table", "--out");
+            out().print(new PivotTables(pivot(EarlierRuns.sweep(named.getFirst()), RunView.NONE))
+                    .render(form));
+            out().flush();
+            return ExitCode.OK;
         }
+        final List<RecordedRun> runs = (named.isEmpty() ? List.of(latest()) : named).stream()
+                .map(RecordedRun::openSoFar).toList();
+        final List<Figure> all = Figures.of(runs);
+        final HtmlReport report = new HtmlReport(runs, pivot(all, Pivot.viewOf(runs, all)));
+        out().print(report.pivot().isEmpty() ? "" : new PivotTables(report.pivot()).render(form));
         out().flush();
+        final PrintWriter words =
+                form == PivotTables.Format.TEXT ? out() : spec.commandLine().getErr();
+        runs.stream().flatMap(run -> RunNotes.of(run).stream()).distinct()
+                .forEach(note -> NarrowText.note(words, note));
+        final Path page = file == null ? report.place() : file;
+        report.write(page).forEach(svg -> words.println("picture " + NarrowText.shortened(svg)));
+        words.println("report  " + NarrowText.shortened(page));
+        words.flush();
         return ExitCode.OK;
     }
 
-    private List<String> chosen(final List<String> ids) {
-        if (!ids.containsAll(wanted)) {
-            throw new BadInputException("no figure of this report is named "
-                    + String.join(" or ", wanted.stream().filter(id -> !ids.contains(id)).toList())
-                    + "; its figures are " + String.join(", ", ids));
-        }
-        return wanted.isEmpty() ? ids : wanted;
+    /** The run of a plan's file counts even while it is unfinished, as if a cell has failed. */
+    private static Path latest() {
+        final Path finished = RecordedRun.locate(RunRecorder.results().resolve("runs/latest"));
+        return InterruptedRun.all(RunRecorder.results()).findFirst()
+                .filter(run -> !run.isFinished() && !ForkLedger.read(run.path()).forks().isEmpty()
+                        && Files.exists(run.path().resolve(RunFolder.PLAN)))
+                .map(InterruptedRun::path).orElse(finished);
     }
 
-    /**
-     * Writes a PNG and an SVG of each chart, in light and dark, and returns the files.
-     *
-     * @throws BadInputException if there is no chromium
-     */
-    private static List<Path> exportImages(final Path report, final List<String> charts,
-            final Path directory) {
-        final List<Path> pictures = new ArrayList<>();
-        try {
-            Files.createDirectories(directory);
-            final Path profile = Files.createTempDirectory("quorate-chromium");
-            for (final String chart : charts) {
-                for (final String theme : List.of("light", "dark")) {
-                    final String address = report.toUri() + "#" + theme + "&only=" + chart;
-                    final Path png = directory.resolve(chart + "-" + theme + ".png");
-                    browse(address, profile, "--screenshot=" + png.toAbsolutePath());
-                    final Path svg = directory.resolve(chart + "-" + theme + ".svg");
-                    Files.writeString(svg, svg(browse(address, profile, "--dump-dom"), chart));
-                    pictures.addAll(List.of(png, svg));
-                }
+    /** Typed axes replace both of the plan's. */
+    private Pivot pivot(final List<Figure> all, final RunView ofPlan) {
+        final boolean hasAxes = x != null || !lines.isEmpty();
+        List<Figure> figures = all;
+        for (final var wanted : GivenParameters.parse(where).entrySet()) {
+            final String key = wanted.getKey();
+            final List<String> values = figures.stream().flatMap(each -> valuesOf(each, key))
+                    .distinct().toList();
+            if (!values.containsAll(wanted.getValue())) {
+                throw new BadInputException("--where " + key + "="
+                        + String.join(",", wanted.getValue()) + " names a value that no cell has; "
+                        + (values.isEmpty() ? "there is no parameter " + key
+                                : "there are: " + String.join(", ", values)));
             }
-            return pictures;
-        } catch (final IOException e) {
-            throw new BadInputException("cannot save the pictures: " + e.getMessage()
-                    + "; install chromium, or open " + report, e);
+            figures = figures.stream().filter(each -> valuesOf(each, key).findAny().isEmpty()
+                    || valuesOf(each, key).anyMatch(wanted.getValue()::contains)).toList();
         }
+        return new Pivot(figures, new RunView(hasAxes ? x : ofPlan.x(),
+                hasAxes ? lines : ofPlan.lines(), metrics.isEmpty() ? ofPlan.metrics() : metrics,
+                List.of()));
     }
 
-    /** Runs chromium, and returns its output. */
-    private static String browse(final String address, final Path profile, final String task)
-            throws IOException {
-        final Path printed = profile.resolveSibling(profile.getFileName() + ".html");
-        final List<String> command = new ArrayList<>(List.of("chromium", "--headless",
-                "--disable-gpu", "--disable-dev-shm-usage", "--disable-background-networking",
-                "--disable-component-update", "--disable-sync", "--no-first-run",
-                "--hide-scrollbars", "--force-device-scale-factor=2", "--window-size=1000,560",
-                "--user-data-dir=" + profile, task, address));
-        if (System.getProperty("user.name").equals("root")) {
-            command.add(1, "--no-sandbox");          // without it, root can't start a browser
-        }
-        final Process browser = new ProcessBuilder(command).redirectOutput(printed.toFile())
-                .redirectError(ProcessBuilder.Redirect.DISCARD).start();
-        try {
-            if (!browser.waitFor(BROWSER_SECONDS, TimeUnit.SECONDS) || browser.exitValue() != 0) {
-                throw new IOException("chromium could not render " + address);
-            }
-            return Files.readString(printed, StandardCharsets.UTF_8);
-        } catch (final InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IOException("interrupted while running chromium", e);
-        } finally {
-            browser.destroy();
-            Files.deleteIfExists(printed);
-        }
-    }
-
-    /** Extracts a chart from an HTML page as a standalone SVG document. */
-    static String svg(final String page, final String chart) throws IOException {
-        final int section = page.indexOf("id=\"" + chart + "\"");
-        final int begin = page.indexOf("<svg", Math.max(0, section));
-        final int end = page.indexOf("</svg>", Math.max(0, begin));
-        if (section < 0 || begin < 0 || end < 0) {
-            throw new IOException("the page has no drawing of " + chart);
-        }
-        return "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n"
-                + page.substring(begin, end).replace("&nbsp;", "&#160;") + "</svg>\n";
+    private static Stream<String> valuesOf(final Figure figure, final String key) {
+        return Stream.ofNullable(key.equals("benchmark") ? figure.benchmark()
+                : figure.rules().getOrDefault(key, figure.params().get(key)))
+                .map(io.quorate.results.run.Parameters::brief);
     }
 }

@@ -8,9 +8,15 @@ import io.quorate.benchmarks.profile.AsyncProfilerSetup;
 import io.quorate.benchmarks.profile.FlameProfiler;
 import io.quorate.benchmarks.profile.JfrProfiler;
 import io.quorate.benchmarks.profile.ProfileFiles;
+import io.quorate.results.compare.Floors;
+import io.quorate.results.compare.NetworkSetup;
 import io.quorate.results.compare.RunNotes;
 import io.quorate.results.page.HtmlReport;
+import io.quorate.results.run.InterruptedRun;
+import io.quorate.results.run.RecordedRun;
 import io.quorate.results.run.RunFolder;
+import io.quorate.results.view.Figures;
+import io.quorate.results.view.PivotTables;
 import io.quorate.server.cli.BadInputException;
 import io.quorate.server.cli.ExitCode;
 import io.quorate.server.cli.Verb;
@@ -21,11 +27,13 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.openjdk.jmh.annotations.Mode;
 import org.openjdk.jmh.runner.BenchmarkListEntry;
 import org.openjdk.jmh.runner.format.OutputFormat;
@@ -39,41 +47,47 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code quorate run}: JMH's command line, recorded in a folder of its own. */
+/** {@code quorate run}: a plan, from a file or from the command line, recorded in a folder. */
 @Command(name = "run",
-        header = "Runs benchmarks through JMH, and records the run in results/runs/.",
+        header = "Measures a plan or benchmarks, and records the run in results/runs/.",
         synopsisHeading = "%nUsage: ",
-        customSynopsis = "quorate run [OPTION...] [REGEX] [JMH options]",
+        customSynopsis = "quorate run [PLAN] [WHAT...] [KEY=V1,V2...] [OPTION...] [JMH options]",
+        description = """
+
+        PLAN is a TOML file, or intervals or raft-paper. WHAT is election, failover, commits, or a
+        pattern of the benchmarks that "quorate list" shows. All combinations of the values run, and
+        their forks are interleaved. If you run a plan again, only what is missing is measured.
+
+        A KEY is any setting of a member's file, a parameter of a benchmark, or one of these:
+          members            jvm, processes or simulated
+          forks, trials      JVMs for each cell, and elections or failovers in each
+          warm-up, time      how long a fork warms up and measures a rate
+          x, lines, metrics  the axis, the curves and the figures to show
+        """,
         footer = """
 
-        You can use all of JMH's options (quorate -h lists them) except -rf and -rff, because
-        JMH's JSON is always saved in the run's folder. The most useful ones are:
-          -p KEY=V1,V2    values of a parameter, or of any setting of a member's file; with
-                          several -p, all combinations run, and the report has their curves
-          -f N            forks: separate JVMs, each with its own cluster, run interleaved
-          -wi N, -i N     warm-up and measured iterations (trials, in single-shot benchmarks)
-          -prof NAME      a profiler: gc, jfr, stack, phases (for failovers) or latency
+        JMH's options work too (quorate -h lists them), such as -p KEY=V1,V2, -f, -i and -prof with
+        gc, jfr, stack, phases or latency. JMH's JSON is always saved in the run's folder.
 
         Examples:
-          quorate run FailoverTime -p heartbeat=10ms,50ms -p check.interval=5ms,20ms,100ms
-          quorate run FailoverTime --config raft-fast
-          quorate run FailoverTime -prof phases
-          quorate run CommitThroughput -p window=1024 --flame
-          quorate run CommitThroughput --config curve-nodes
-          quorate run DeployedCommits -p links=hosts,loopback,loopback-64k
+          quorate run paper.toml --dry-run
+          quorate run failover heartbeat=10ms,50ms check.interval=off,5ms,20ms
+          quorate run election members=simulated nodes=3,9 'election-timeout=5..10 heartbeats'
+          quorate run FailoverTime --config raft-fast -prof phases
+          quorate run CommitThroughput window=1024 --flame
           quorate run DeployedCommits --hosts alpha,beta,gamma
-          quorate run --cluster examples/cluster-1.properties Commits -p window=64""")
+          quorate run --cluster examples/cluster-1.properties Commits window=64""")
 final class RunCommand extends Verb {
     private static final String FLAMES = "flames";
 
-    @Option(names = "--name", paramLabel = "NAME", defaultValue = "run",
+    @Option(names = "--name", paramLabel = "NAME",
             description = "A name for the run, used in its folder's name: letters, digits, dots and"
-            + " dashes.")
+            + " dashes. Default: the plan's.")
     private String name;
 
     @Option(names = "--config", paramLabel = "PRESET",
             description = "Takes parameters from a preset, a TOML file or a member's .properties"
-            + " file; -p overrides them.")
+            + " file; the plan and typed values override them.")
     private String config;
 
     @Option(names = "--cluster", paramLabel = "FILE", description = "Benchmarks the running cluster"
@@ -92,56 +106,142 @@ final class RunCommand extends Verb {
             + " Completed forks are not run again.")
     private boolean isResumed;
 
+    @Option(names = "--dry-run", description = "Lists the cells, those that are impossible, and the"
+            + " time. Measures nothing.")
+    private boolean isDryRun;
+
+    @Option(names = "--fresh", description = "Measures all cells of a plan anew.")
+    private boolean isFresh;
+
     @Option(names = "--verbose", description = "Shows JMH's own output, which the run's jmh.log"
-            + " has too, and then all figures: tails, phases, noise and goals.")
+            + " has too, and then all figures: tails, phases and noise.")
     private boolean isVerbose;
 
-    @Parameters(arity = "0..*", paramLabel = "REGEX",
-            description = "The benchmarks to run; default: all.")
+    @Parameters(arity = "0..*", paramLabel = "WORD", hidden = true)
     private List<String> arguments = new ArrayList<>();
+
+    private CommandLineOptions options;                  // without the words of the plan
 
     @Override
     public Integer call() throws IOException {
-        final CommandLineOptions options = JmhLauncher.parse(arguments.toArray(String[]::new));
-        if (JmhLauncher.isQuestion(options)) {
-            IgnoredOptions.noteAllBut(spec, "when JMH only prints a list or its help", "REGEX");
+        if (JmhLauncher.isQuestion(JmhLauncher.parse(arguments.toArray(String[]::new)))) {
+            IgnoredOptions.noteAllBut(spec, "when JMH only prints a list or its help", "WORD");
             return JmhLauncher.run(arguments.toArray(String[]::new));
         }
+        final Plan plan = plan();
         final PlanResolver resolver = new PlanResolver(hosts, typed());
-        final List<BenchmarkCase> cases = cases(resolver);
-        final OptionalInt elsewhere = resolver.moveIfNeeded(false, out());
+        final List<BenchmarkCase> cases = cases(plan, resolver);
+        final OptionalInt elsewhere =
+                isDryRun ? OptionalInt.empty() : resolver.moveIfNeeded(false, out());
         if (elsewhere.isPresent()) {
             return elsewhere.getAsInt();
         }
+        // Virtual time is the same in any JVM, and a new one would take longer than the elections.
+        final boolean isVirtual = !isFlame && !showsJmh(options)
+                && !ParameterEffects.concernsTheJvm(options) && cases.stream()
+                        .allMatch(each -> each.declaration().members() == Members.SIMULATED);
+        try (SharedJvm shared = new SharedJvm(List.of())) {
+            return run(plan, resolver, cases, isVirtual ? shared : new JmhFork(options,
+                    (fork, folder) -> isFlame ? withFlames(fork, folder.resolve(FLAMES)) : fork));
+        }
+    }
+
+    private int run(final Plan plan, final PlanResolver resolver, final List<BenchmarkCase> cases,
+            final ForkStarter starter) throws IOException {
+        final MeasurementPlan.Side side =
+                new MeasurementPlan.Side(plan.name(), cases, starter, plan.view());
+        final Optional<InterruptedRun> earlier = plan.text().isEmpty() || isFresh
+                ? Optional.empty() : PlanRunner.earlierRun(side);
+        final CellTable cells = new CellTable(cases, resolver.impossible(), earlier
+                .map(run -> PlanRunner.wantedForks(side, run.path())).orElse(List.of()));
+        out().print(isDryRun ? cells.all() : "");
         resolver.notes().forEach(note -> NarrowText.note(out(), note));
-        final ForkStarter starter = new JmhFork(options, (fork, folder) ->
-                isFlame ? withFlames(fork, folder.resolve(FLAMES)) : fork);
-        final MeasurementPlan plan = MeasurementPlan.of(commandLine(),
-                new MeasurementPlan.Side(name, cases, starter)).withNotes(resolver.notes());
-        try (PlanRunner runner = PlanRunner.open(plan, isResumed)) {
-            runner.measure(showsJmh(options) ? format(options)
-                    : ProgressLine.of(runner.forksLeft()).brief());
-            print(runner.finish().get(0), plan.notes());
+        cells.impossible().forEach(resolver::note);
+        cells.impossible().forEach(note -> NarrowText.note(out(), note));
+        if (isDryRun || !plan.text().isEmpty()) {
+            NarrowText.print(out(), "", cells.sum());
+        }
+        return isDryRun ? ExitCode.OK : measure(plan,
+                MeasurementPlan.of(commandLine(), side).withNotes(resolver.notes()), earlier);
+    }
+
+    /** A cell that fails ends the run, unless it is one of a plan's file. */
+    private int measure(final Plan plan, final MeasurementPlan forks,
+            final Optional<InterruptedRun> earlier) throws IOException {
+        final List<BenchmarkCase> failed = new ArrayList<>();
+        try (PlanRunner runner = plan.text().isEmpty() ? PlanRunner.open(forks, isResumed)
+                : PlanRunner.open(forks, plan.text(), earlier)) {
+            final OutputFormat output = showsJmh(options) ? format(options)
+                    : ProgressLine.of(runner.forksLeft()).brief();
+            if (plan.text().isEmpty()) {
+                runner.measure(output);
+            } else {
+                runner.measure(output, (each, _) -> failed.add(each));
+            }
+            print(RecordedRun.openSoFar((failed.isEmpty() ? runner.finish() : runner.folders())
+                    .getFirst()), forks.notes());
+        }
+        if (!failed.isEmpty()) {
+            throw new IllegalStateException(failed.size() + " cells have failed, for the reasons"
+                    + " above; run the plan again to repeat them, or take them out of it");
         }
         return ExitCode.OK;
     }
 
+    /** Sorts the words that JMH takes for patterns into a plan's file, settings and benchmarks. */
+    Plan plan() {
+        final List<String> words = JmhLauncher.parse(arguments.toArray(String[]::new))
+                .getIncludes();
+        final List<String> rest = new ArrayList<>(arguments);
+        words.stream().map(rest::lastIndexOf).sorted(Comparator.reverseOrder()).distinct()
+                .filter(at -> at >= 0).toList().forEach(at -> rest.remove((int) at));
+        options = JmhLauncher.parse(rest.toArray(String[]::new));
+        final List<String> pairs = new ArrayList<>();
+        JmhLauncher.params(rest)
+                .forEach((key, values) -> pairs.add(key + "=" + String.join(",", values)));
+        words.stream().filter(word -> word.matches("[\\w.-]+=.*")).forEach(pairs::add);
+        final List<String> files = words.stream().filter(Plan::isOne).toList();
+        final List<String> patterns = words.stream()
+                .filter(word -> !files.contains(word) && !pairs.contains(word)).toList();
+        final Map<String, List<String>> typed = GivenParameters.parse(pairs);
+        if (!patterns.isEmpty()) {
+            typed.merge(Plan.MEASURE, patterns,
+                    (some, more) -> Stream.concat(some.stream(), more.stream()).toList());
+        }
+        if (cluster != null) {
+            typed.put("cluster", List.of(cluster.toString()));
+        }
+        if (files.size() > 1) {
+            throw new BadInputException(String.join(" and ", files) + " are both plans; run one at"
+                    + " a time, or give one as --config");
+        }
+        if (files.isEmpty()) {
+            IgnoredOptions.note(spec, "without a plan's file", "--fresh");
+        }
+        final Plan plan = files.isEmpty() ? Plan.of("run", typed)
+                : Plan.read(files.getFirst(), typed);
+        if (!files.isEmpty() && !plan.cells().stream().allMatch(c -> c.containsKey(Plan.MEASURE))) {
+            throw new BadInputException(files.getFirst() + " does not say what to measure; add a"
+                    + " line such as measure = [\"failover\", \"commits\"]");
+        }
+        return name == null ? plan : new Plan(name, plan.text(), plan.cells(), plan.view());
+    }
+
     /** Returns what is to run; throws if that cannot be. */
-    List<BenchmarkCase> cases(final PlanResolver resolver) {
-        final CommandLineOptions options = JmhLauncher.parse(arguments.toArray(String[]::new));
-        final List<BenchmarkListEntry> chosen = chosen(options);
+    List<BenchmarkCase> cases(final Plan plan, final PlanResolver resolver) {
+        check(plan);
         if (cluster != null && RemoteCluster.of(cluster).shards() > 1) {
             resolver.note("the cluster has shards, and only shard 0 is measured");
         }
-        check(options, chosen);
-        final Map<String, List<String>> params = JmhLauncher.params(arguments);
-        GivenParameters.requireTaken(chosen, params);
-        if (cluster != null) {
-            params.put("cluster", List.of(cluster.toString()));
-        }
-        final GivenParameters given = GivenParameters.of(params).over(preset(resolver));
-        final List<BenchmarkCase> cases = resolver.resolve(BenchmarkCase.of(chosen, options, given),
-                given);
+        // With hosts and no pattern, all benchmarks run that can use the hosts.
+        final boolean isForHosts =
+                hosts.count() > 0 && !plan.cells().getFirst().containsKey(Plan.MEASURE);
+        final Map<String, List<String>> preset = preset(resolver);
+        final List<BenchmarkCase> cases = resolver.resolve(plan.cases(options, preset,
+                each -> isRemote(each) == (cluster != null) && (!isForHosts
+                        || Declaration.of(each.getUsername()).whyNotOnHosts().isEmpty())),
+                GivenParameters.merged(preset, plan.given()));
+        plan.idleWords(cases).forEach(resolver::note);
         ParameterEffects.notesOnOptions(cases, options).forEach(resolver::note);
         noteIdle(options, resolver::note);
         if (isFlame) {
@@ -151,19 +251,6 @@ final class RunCommand extends Verb {
             }
         }
         return cases;
-    }
-
-    /** With hosts and no pattern, these are all benchmarks that can use the hosts. */
-    private List<BenchmarkListEntry> chosen(final Options options) {
-        if (hosts.count() > 0 && cluster != null) {
-            throw new BadInputException("--hosts starts new members, and --cluster uses members"
-                    + " that are already running; give only one of them");
-        }
-        final boolean isForHosts = hosts.count() > 0 && options.getIncludes().isEmpty();
-        return BenchmarkCatalogue.matching(options.getIncludes(), options.getExcludes()).stream()
-                .filter(each -> isRemote(each) == (cluster != null) && (!isForHosts
-                        || Declaration.of(each.getUsername()).whyNotOnHosts().isEmpty()))
-                .toList();
     }
 
     private static boolean isRemote(final BenchmarkListEntry benchmark) {
@@ -185,7 +272,7 @@ final class RunCommand extends Verb {
     private void noteIdle(final Options typed, final Consumer<String> notes) {
         if (!typed.shouldFailOnError().orElse(true)) {
             notes.accept(
-                    "-foe false has no effect: a recorded run ends at the first fork that fails");
+                    "-foe false has no effect: only a plan's file goes on after a failed fork");
         }
         if (arguments.stream().anyMatch(word -> word.contains("-D" + ForkSeed.PROPERTY + "="))) {
             notes.accept("-D" + ForkSeed.PROPERTY
@@ -210,32 +297,34 @@ final class RunCommand extends Verb {
                 || !typed.getProfilers().isEmpty();
     }
 
-    private void print(final Path folder, final List<String> said) throws IOException {
-        final RunSummary summary = new RunSummary(folder);
-        if (isVerbose) {
-            summary.print(out());
-        } else {
-            final ResultTable table = new ResultTable(summary);
-            out().print(table);
-            NarrowText.print(out(), "", table.legend());
-            summary.links().lines().forEach(links -> NarrowText.print(out(), "", links));
+    private void print(final RecordedRun run, final List<String> said) throws IOException {
+        final Path folder = run.folder();
+        final HtmlReport report = new HtmlReport(List.of(run));
+        if (!report.pivot().isEmpty()) {
+            out().print(isVerbose ? HtmlReport.allFigures(run) : "");
+            out().print(new PivotTables(report.pivot()).render(PivotTables.Format.TEXT));
         }
+        Floors.sentences(run.series()).forEach(line -> NarrowText.print(out(), "", line));
+        NetworkSetup.statedLinks(run)
+                .forEach(links -> NarrowText.print(out(), "", links.legend().strip()));
         final Path log = folder.resolve(RunFolder.LOG);
         new String(Files.exists(log) ? Files.readAllBytes(log) : new byte[0],
                 StandardCharsets.UTF_8)
                 .lines().flatMap(line -> ForkRemark.in(line).stream()).distinct()
                 .forEach(remark -> NarrowText.print(out(), "also: ", remark));
-        RunNotes.of(summary.run()).stream().filter(note -> isVerbose || !said.contains(note))
+        RunNotes.of(run).stream().filter(note -> isVerbose || !said.contains(note))
                 .forEach(note -> NarrowText.note(out(), note));
         AsyncProfilerSetup.in(folder.resolve(FLAMES))
                 .forEach(flame -> out().println("flame graph " + flame));
         ProfileFiles.in(JfrProfiler.in(folder), "jfr")
                 .forEach(file -> out().println("flight recording " + file));
+        if (!run.isFinished()) {
+            Figures.writeCsv(run);
+        }
         out().println("recorded in " + NarrowText.shortened(folder));
-        if (!summary.series().isEmpty()) {
-            final HtmlReport report = HtmlReport.of(List.of(folder));
-            report.write(report.place());
-            out().println("report " + NarrowText.shortened(report.place()));
+        if (!report.pivot().isEmpty()) {
+            out().println("It has " + Figures.FILE + ", report.html"
+                    + (report.write(report.place()).isEmpty() ? "." : " and report.svg."));
         }
         out().flush();
     }
@@ -252,44 +341,32 @@ final class RunCommand extends Verb {
                         + " is not permitted to sample; \"quorate doctor\" shows what works"));
     }
 
-    private void check(final CommandLineOptions typed, final List<BenchmarkListEntry> chosen) {
-        if (!name.matches("[A-Za-z0-9.-]+")) {
-            throw new BadInputException("--name " + name
+    private void check(final Plan plan) {
+        if (!plan.name().matches("[A-Za-z0-9.-]+")) {
+            throw new BadInputException("--name " + plan.name()
                     + " is not a valid folder name: use letters, digits, dots and dashes");
         }
-        if (typed.getResult().hasValue() || typed.getResultFormat().hasValue()) {
+        if (hosts.count() > 0 && cluster != null) {
+            throw new BadInputException("--hosts starts new members, and --cluster uses members"
+                    + " that are already running; give only one of them");
+        }
+        if (options.getResult().hasValue() || options.getResultFormat().hasValue()) {
             throw new BadInputException("-rf and -rff cannot be used, because JMH's JSON is saved"
                     + " in the run's folder; leave them out, or run \"quorate REGEX -rf ...\""
                     + " without \"run\"");
         }
-        if (typed.getForkCount().orElse(1) == 0) {
+        if (options.getForkCount().orElse(1) == 0) {
             throw new BadInputException("-f 0 cannot be recorded, because only forks write"
                     + " latencies, trials and noise; use -f 1, or run \"quorate REGEX -f 0\""
                     + " without \"run\"");
         }
-        if (chosen.isEmpty()) {
-            throw none(typed.getIncludes());
-        }
-    }
-
-    /** The error for a pattern that selects no benchmark. */
-    private BadInputException none(final List<String> includes) {
-        final Set<BenchmarkListEntry> named = BenchmarkCatalogue.matching(includes, List.of());
-        if (cluster != null) {
-            return new BadInputException(String.join(" or ", includes) + " matches no benchmark"
-                    + " that supports --cluster; choose RemoteCommits, RemoteLatency or"
-                    + " RemoteReads, or measure failovers with \"quorate scenario leader-lost"
-                    + " --cluster FILE --repeat 30\"");
-        }
-        if (!named.isEmpty() && named.stream().allMatch(RunCommand::isRemote)) {
-            return new BadInputException(String.join(" or ", includes) + " needs a cluster that is"
-                    + " already running; name one with --cluster FILE");
-        }
-        return JmhLauncher.noBenchmark(includes, null);
     }
 
     private List<String> commandLine() {
-        final List<String> words = new ArrayList<>(List.of("run", "--name", name));
+        final List<String> words = new ArrayList<>(List.of("run"));
+        if (name != null) {
+            words.addAll(List.of("--name", name));
+        }
         if (config != null) {
             words.addAll(List.of("--config", config));
         }

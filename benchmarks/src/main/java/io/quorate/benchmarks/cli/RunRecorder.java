@@ -113,10 +113,8 @@ public final class RunRecorder implements AutoCloseable {
     /** Returns a hint on how to resume the run, to append to a message; empty if there is none. */
     public static String resumeHint(final List<String> commandLine) {
         return switch (commandLine.isEmpty() ? "" : commandLine.get(0)) {
-            case "compare", "experiment", "peers", "quick", "run" ->
+            case "compare", "peers", "quick", "run" ->
                 "; resume it with: " + RunInfo.shellCommand(commandLine) + " --resume";
-            case "sweep", "tune" -> "; " + RunInfo.shellCommand(commandLine)
-                    + " resumes after the last completed fork";
             default -> "";
         };
     }

@@ -1,6 +1,7 @@
 package io.quorate.benchmarks.cli;
 
 import io.quorate.benchmarks.cluster.ClusterUnderTest;
+import io.quorate.benchmarks.input.MemberSettings;
 import io.quorate.benchmarks.remote.ExternalFaultInjector;
 import io.quorate.benchmarks.scenario.FailoverTimesReport;
 import io.quorate.benchmarks.scenario.MemberJvmOptions;
@@ -29,7 +30,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.SortedMap;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.concurrent.Executors;
@@ -225,10 +225,8 @@ final class ScenarioCommand extends Verb {
 
     /** Records the runs in {@code results/runs/}, each as a trial, with the printed text. */
     private int record(final Scenario scenario, final ClusterUnderTest target) {
-        final SortedMap<String, List<String>> params = new TreeMap<>();
-        params(scenario).forEach((key, value) -> params.put(key, List.of(value)));
         final RunFolder folder = new JmhFork().newFolder("scenario-" + scenario.name(),
-                typed(), List.of(params));
+                typed(), List.of(params(scenario)));
         final RunRecorder recorder = new RunRecorder(folder);
         try (recorder) {
             System.setProperty(RunFolder.PROPERTY, folder.path().toString());
@@ -280,8 +278,9 @@ final class ScenarioCommand extends Verb {
         final boolean hasDriverThread = !where.isOnProcesses
                 || settings.containsKey("transport.aeron.idle")
                 || "shared".equals(settings.get("transport.aeron.threading"));
-        return Map.of(Links.KEY, Links.LOOPBACK.label(),
-                "driver", hasDriverThread ? "own-thread" : "auto");
+        return hasDriverThread
+                ? Map.of(Links.KEY, Links.LOOPBACK.label(), MemberSettings.DRIVER, "shared")
+                : Map.of(Links.KEY, Links.LOOPBACK.label());
     }
 
     private void requireHealth(final ScenarioRun run) {

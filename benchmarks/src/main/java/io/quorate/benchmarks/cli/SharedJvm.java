@@ -1,5 +1,6 @@
 package io.quorate.benchmarks.cli;
 
+import io.quorate.benchmarks.input.Members;
 import io.quorate.benchmarks.process.ChildProcess;
 import io.quorate.benchmarks.process.OrphanGuard;
 import io.quorate.results.AtomicFileWriter;
@@ -57,7 +58,8 @@ public final class SharedJvm implements ForkStarter, AutoCloseable {
                     run(each, List.of(), List.of(), result, () -> {});
                 }
             }
-            run(of, flags, JmhFork.missingProfilers(of.options()), result,
+            run(of, flags, of.declaration().members() == Members.SIMULATED ? List.of()
+                    : JmhFork.missingProfilers(of.options()), result,
                     output instanceof ProgressLine progress ? progress::tick : () -> {});
             return List.of();
         } catch (final IOException e) {
@@ -78,7 +80,9 @@ public final class SharedJvm implements ForkStarter, AutoCloseable {
         final BufferedReader lines = jvm.inputReader(StandardCharsets.UTF_8);
         for (String line = lines.readLine(); !END.equals(line); line = lines.readLine()) {
             if (line == null) {
-                throw failure.failure(jvm.onExit().join().exitValue());
+                final int exitCode = jvm.onExit().join().exitValue();
+                close();                                 // the next case gets a new JVM
+                throw failure.failure(exitCode);
             }
             failure.add(line);
             AtomicFileWriter.append(result.getParent().resolveSibling(RunFolder.LOG), line + "\n");
@@ -94,6 +98,7 @@ public final class SharedJvm implements ForkStarter, AutoCloseable {
             jvm.destroy();
             jvm.onExit().join();
             guard.close();
+            jvm = null;
         }
     }
 

@@ -118,7 +118,7 @@ public final class SshHostLauncher {
 
     static Traffic traffic(final List<BenchmarkCase> cases) {
         return cases.stream().map(each -> "tcp".equals(each.params().get("transport")) ? Traffic.TCP
-                : "tcp".equals(each.params().get("clientTransport"))
+                : "tcp".equals(each.params().get("transport.client"))
                         || !each.params().getOrDefault("clients", "0").matches("0+")
                         ? Traffic.UDP_BETWEEN_HOSTS
                 : Traffic.UDP_WITH_CLIENT)

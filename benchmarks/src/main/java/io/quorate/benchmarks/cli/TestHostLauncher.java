@@ -25,29 +25,29 @@ final class TestHostLauncher {
     }
 
     /** Returns whether any of these benchmarks, given by their parameters, runs on test hosts. */
-    static boolean needHosts(final List<? extends Map<String, List<String>>> benchmarks) {
+    static boolean needHosts(final List<? extends Map<String, String>> benchmarks) {
         return benchmarks.stream().anyMatch(TestHostLauncher::needsHosts);
     }
 
-    private static boolean needsHosts(final Map<String, List<String>> params) {
-        return params.getOrDefault(Links.KEY, List.of()).contains(Links.HOSTS.label());
+    private static boolean needsHosts(final Map<String, String> params) {
+        return Links.HOSTS.label().equals(params.get(Links.KEY));
     }
 
     /**
      * Runs {@code quorate ARGUMENTS} on the client's host and returns its exit code. Returns
      * nothing if the caller can run these benchmarks itself.
      */
-    static OptionalInt runIfNeeded(final List<? extends Map<String, List<String>>> benchmarks,
+    static OptionalInt runIfNeeded(final List<? extends Map<String, String>> benchmarks,
             final List<String> arguments) {
         if (!SshHosts.isOnClient() && benchmarks.stream().anyMatch(
-                params -> params.getOrDefault(Links.KEY, List.of()).contains(Links.SSH.label()))) {
+                params -> Links.SSH.label().equals(params.get(Links.KEY)))) {
             throw SshHosts.notGiven();
         }
         if (TestHosts.isOnClient() || !needHosts(benchmarks)) {
             return OptionalInt.empty();
         }
         final int members = benchmarks.stream().filter(TestHostLauncher::needsHosts)
-                .flatMap(params -> params.getOrDefault("nodes", List.of()).stream())
+                .map(params -> params.getOrDefault("nodes", ""))
                 .filter(nodes -> nodes.matches("\\d{1,9}")).mapToInt(Integer::parseInt)
                 .reduce(MEMBERS, Math::max);
         return OptionalInt.of(run(Math.min(members, MEMBERS_MAX), arguments));

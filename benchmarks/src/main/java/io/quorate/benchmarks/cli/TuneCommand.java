@@ -1,15 +1,13 @@
 package io.quorate.benchmarks.cli;
 
-import io.quorate.benchmarks.cli.SweepPlan.ElectionCount;
-import io.quorate.benchmarks.doctor.HostPauseSampler;
-import io.quorate.benchmarks.process.ChildProcess;
 import io.quorate.detector.ElectionSettings.Kind;
 import io.quorate.results.TextTable;
+import io.quorate.results.compare.RunNotes;
 import io.quorate.results.election.ElectionTimes;
 import io.quorate.results.election.HostPauseLog;
-import io.quorate.results.election.LeaderChecks;
 import io.quorate.results.election.SpuriousElectionEstimate;
 import io.quorate.results.network.Network;
+import io.quorate.results.run.RecordedRun;
 import io.quorate.results.run.RunInfo;
 import io.quorate.results.stats.FigureFormat;
 import io.quorate.server.cli.BadInputException;
@@ -17,23 +15,16 @@ import io.quorate.server.cli.Durations;
 import io.quorate.server.cli.ExitCode;
 import io.quorate.server.cli.Verb;
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.nio.channels.FileChannel;
-import java.nio.channels.FileLock;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
+import java.util.Map;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.openjdk.jmh.runner.options.OptionsBuilder;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -54,7 +45,6 @@ import picocli.CommandLine.Option;
         between 150 ms and 1 s plus any round trip, unless packet loss needs more.
 
         With --network or --round-trip, the timeouts also allow for round trips, jitter and loss.
-        With KEY=V1,V2 arguments, tune measures a grid instead; see quorate sweep --help.
 
         In the output, "at most" is the 95 %% upper bound from the sample alone. If no pause was
         long enough to cause an election, the bound is 3 elections in the time sampled, so only a
@@ -70,11 +60,8 @@ import picocli.CommandLine.Option;
           quorate tune --network three-regions --round-trip 120ms
           quorate tune --sample 1h --background
           quorate tune --needless 1
-          quorate tune heartbeat=5,10,25 timeout=50,100,300 --sim
-          quorate tune checkIntervalMs=0,10,50 --sim
           quorate tune --busy --measured 40""")
 final class TuneCommand extends Verb {
-    /** The sample of the host as it is. */
     static final String QUIET = "pauses.hlog";
     private static final String BUSY = "pauses-busy.hlog";
     private static final int[] TIMEOUTS_MS = {10, 15, 20, 30, 40, 50, 60, 80, 100, 120, 150, 200,
@@ -83,7 +70,6 @@ final class TuneCommand extends Verb {
     private static final int PROVISIONAL_MIN_MS = 150;
     private static final int PROVISIONAL_MAX_MS = 1000;
     private static final double SETTLED_HOURS = 0.999;     // an hour, but for rounded minutes
-    private static final int HEARTBEATS = 10;          // within the shortest timeout
     private static final int AROUND = 3;               // choices shown on either side
     private static final int HOURS_PER_DAY = 24;
     private static final double NONE_SEEN = 3;
@@ -136,10 +122,6 @@ final class TuneCommand extends Verb {
     @Mixin
     private ElectionOption election = new ElectionOption();
 
-    // The options of a grid are parsed only to be refused with the reason.
-    @Option(names = {"--sim", "--budget", "--trials", "--seed"}, arity = "0..1", hidden = true)
-    private List<String> ofAGrid;
-
     private Network network;
 
     /** Where samples are kept. */
@@ -167,7 +149,7 @@ final class TuneCommand extends Verb {
                     + " yet; set --sample to a time above 0");
         }
         final int chosen = withinProvisionalBounds(choose(pauses), pauses);
-        final SweepPoint answer = point(TIMEOUTS_MS[chosen]);
+        final TunedTimeouts answer = point(TIMEOUTS_MS[chosen]);
         if (!network.isNone()) {
             out().println("The network is " + network.describe() + ".");
         }
@@ -180,22 +162,16 @@ final class TuneCommand extends Verb {
     }
 
     private void checkOptions() {
-        if (ofAGrid != null) {
-            throw new BadInputException("--sim, --budget, --trials and --seed need a grid; add one,"
-                    + " such as heartbeat=5,10");
-        }
         if (!(needlessPerDay > 0) || elections < 1 || measured < 0 || nodes < 3 || nodes > 15) {
             throw new BadInputException("--needless and --elections must be above 0, --measured"
                     + " must be 0 or more, and --nodes must be 3 to 15");
         }
-        final String obstacle = point(TIMEOUTS_MS[TIMEOUTS_MS.length - 1]).obstacle(false);
         if (measured > 0 && isBackground) {
             IgnoredOptions.note(spec, "with --background; run it again without --background when"
                     + " the sample is complete", "--measured");
-        } else if (measured > 0 && !obstacle.isEmpty()) {
-            throw new BadInputException("--measured cannot run: " + obstacle);
+        } else if (measured > 0) {
+            cases(point(TIMEOUTS_MS[TIMEOUTS_MS.length - 1]));       // throws if they cannot run
         }
-        new ElectionCount(elections).note("--elections").ifPresent(this::note);
         network.unusedPlaces(nodes).ifPresent(this::note);
     }
 
@@ -203,14 +179,24 @@ final class TuneCommand extends Verb {
         out().println("note: " + sentence);
     }
 
-    private void measure(final SweepPoint answer) {
-        final ElectionCount count = new ElectionCount(measured);
-        count.note("--measured").ifPresent(this::note);
+    private List<BenchmarkCase> cases(final TunedTimeouts answer) {
+        final Plan plan = answer.plan(measured);
+        return new PlanResolver(new HostsOptions(), typed()).resolve(
+                plan.cases(new OptionsBuilder().build(), Map.of(), _ -> true), plan.given());
+    }
+
+    private void measure(final TunedTimeouts answer) {
         out().flush();
-        final ElectionTimes real = new SweepPlan(List.of(answer), count, MeasurementPlan.SEED,
-                Duration.ofNanos(Long.MAX_VALUE), typed()).run(this::note).get(0);
-        out().println("Measured on this machine, in " + real.n() + " elections of an idle cluster: "
-                + describe(real) + ".");
+        try (PlanRunner runner = PlanRunner.open(MeasurementPlan.of(typed(),
+                new MeasurementPlan.Side("tune", cases(answer), new JmhFork())), false)) {
+            runner.measure(ProgressLine.of(runner.forksLeft()));
+            final RecordedRun run = RecordedRun.open(runner.finish().getFirst());
+            RunNotes.of(run).forEach(this::note);
+            run.series().stream().filter(each -> each.metric().name().equals("election"))
+                    .map(ElectionTimes::of).forEach(real -> out().println("Measured on this"
+                            + " machine, in " + real.n() + " elections of an idle cluster: "
+                            + describe(real) + "."));
+        }
     }
 
     /** Names the median and p99; the longest time stands in if there are too few for a p99. */
@@ -234,13 +220,8 @@ final class TuneCommand extends Verb {
         return Math.max(least, Math.min(most, choice));
     }
 
-    private SweepPoint point(final int timeoutMs) {
-        return point(timeoutMs, 0);
-    }
-
-    private SweepPoint point(final int timeoutMs, final int rate) {
-        return new SweepPoint(nodes, Math.max(1, timeoutMs / HEARTBEATS), timeoutMs,
-                2 * timeoutMs, rate, LeaderChecks.NONE, network, election.kind());
+    private TunedTimeouts point(final int timeoutMs) {
+        return new TunedTimeouts(nodes, timeoutMs, network, election.kind());
     }
 
     private SpuriousElectionEstimate needless(final int timeoutMs, final HostPauseLog pauses) {
@@ -250,8 +231,8 @@ final class TuneCommand extends Verb {
 
     /** Returns the needless elections in an hour by losses, idle or under load if that is worse. */
     private double byLoss(final int timeoutMs) {
-        return Math.max(point(timeoutMs).deposedByLossPerHour(),
-                point(timeoutMs, LOADED_RATE).deposedByLossPerHour());
+        return Math.max(point(timeoutMs).deposedByLossPerHour(0),
+                point(timeoutMs).deposedByLossPerHour(LOADED_RATE));
     }
 
     /** Returns the index of the shortest timeout whose needless elections are within the limit. */
@@ -270,7 +251,7 @@ final class TuneCommand extends Verb {
      */
     private int shortest(final IntPredicate isGoodEnough) {
         return IntStream.range(0, TIMEOUTS_MS.length)
-                .filter(i -> point(TIMEOUTS_MS[i]).obstacle(true).isEmpty()
+                .filter(i -> point(TIMEOUTS_MS[i]).clearsRoundTrip()
                         && isGoodEnough.test(TIMEOUTS_MS[i]))
                 .findFirst().orElse(TIMEOUTS_MS.length - 1);
     }
@@ -283,15 +264,14 @@ final class TuneCommand extends Verb {
         (hasLoss ? table.right("of those by loss") : table).left("");
         // Where losses depose a leader every few seconds, no election can be timed.
         final int first = Math.min(chosen, Math.max(chosen - AROUND,
-                shortest(ms -> point(ms).deposedByLossPerHour() <= UNUSABLE_PER_HOUR)));
+                shortest(ms -> point(ms).deposedByLossPerHour(0) <= UNUSABLE_PER_HOUR)));
         ElectionTimes answer = null;
         for (int i = first; i <= Math.min(TIMEOUTS_MS.length - 1, chosen + AROUND); i++) {
-            final SweepPoint point = point(TIMEOUTS_MS[i]);
+            final TunedTimeouts point = point(TIMEOUTS_MS[i]);
             out().println("simulating " + elections + " elections with a timeout of "
                     + point.timeoutMinMs() + " ms");
             out().flush();
-            final ElectionTimes times = GridMeasurement.virtual(point, new ElectionCount(elections),
-                    MeasurementPlan.SEED);
+            final ElectionTimes times = point.simulate(elections);
             final SpuriousElectionEstimate needless = needless(TIMEOUTS_MS[i], pauses);
             final List<Object> row = new ArrayList<>(List.of(point.heartbeatMs(),
                     point.timeoutMinMs() + ".." + point.timeoutMaxMs(),
@@ -315,7 +295,7 @@ final class TuneCommand extends Verb {
         return answer;
     }
 
-    private void printAnswer(final SweepPoint answer, final ElectionTimes times,
+    private void printAnswer(final TunedTimeouts answer, final ElectionTimes times,
             final HostPauseLog pauses) {
         final SpuriousElectionEstimate needless = needless(answer.timeoutMinMs(), pauses);
         out().println("Heartbeat " + answer.heartbeatMs() + " ms, timeout " + answer.timeoutMinMs()
@@ -415,108 +395,5 @@ final class TuneCommand extends Verb {
                 : hours < 2 ? Math.round(60 * hours) + " minutes"
                 : hours < 48 ? Math.round(hours) + " hours"
                 : Math.round(hours / 24) + " days";
-    }
-
-    /**
-     * The sample of this host's pauses that {@code quorate tune} keeps and adds to. One process
-     * samples at a time; it holds a lock file that says how long the sample is to become.
-     */
-    private static final class HostPauseStore {
-        /** An older minute says too little of today's host. */
-        private static final Duration OLDEST = Duration.ofDays(30);
-        private static final Duration BETWEEN_LINES = Duration.ofSeconds(5);
-        private static final int MOST_LINES = 60;
-        private static final double MILLIS_PER_HOUR = 3.6e6;
-
-        private final Path hlog;
-        private final boolean isBusy;
-        private final PrintWriter out;
-
-        /** The sample in that file; a busy one is taken beside a cluster under load. */
-        HostPauseStore(final Path hlog, final boolean isBusy, final PrintWriter out) {
-            this.hlog = hlog;
-            this.isBusy = isBusy;
-            this.out = out;
-        }
-
-        /** Reads the pauses that were sampled in the last 30 days. */
-        HostPauseLog read() {
-            return HostPauseLog.read(hlog).since(Instant.now().minus(OLDEST));
-        }
-
-        /**
-         * Samples host pauses until the stored sample is {@code wanted} long. Samples nothing while
-         * another process does so.
-         */
-        void fill(final Duration wanted) throws IOException {
-            final Path lockFile = hlog.resolveSibling(hlog.getFileName() + ".lock");
-            try (FileChannel channel = FileChannel.open(lockFile, StandardOpenOption.CREATE,
-                    StandardOpenOption.WRITE); FileLock lock = channel.tryLock()) {
-                final double hours = read().hours();
-                final Duration missing = wanted.minusMillis(Math.round(hours * MILLIS_PER_HOUR));
-                if (lock == null && hours > 0) {
-                    say("Another process is sampling: " + TuneCommand.time(hours) + " of "
-                            + Files.readString(lockFile) + " are done. This is the answer so far"
-                            + (missing.toMillis() > 0 ? "; --sample has no effect meanwhile."
-                                    : "."));
-                } else if (lock == null) {
-                    throw new BadInputException("another process has just started sampling into "
-                            + hlog + "; run the command again in a minute");
-                } else if (!missing.isNegative() && !missing.isZero()) {
-                    channel.truncate(0).write(StandardCharsets.UTF_8.encode(time(wanted)));
-                    say("sampling this host's pauses for " + time(missing) + " into " + hlog
-                            + (hours == 0 && Files.exists(hlog) ? ", because the existing sample ("
-                                    + HostPauseLog.read(hlog).days() + ") is too old" : "")
-                            + "; if you interrupt it, the next run continues from there");
-                    take(missing);
-                }
-            }
-        }
-
-        /**
-         * Starts a background process that samples host pauses until the sample is {@code length}
-         * long. That process then writes the result of {@code tune} with {@code options} to a file.
-         */
-        void fillInBackground(final String length, final List<String> options) throws IOException {
-            final Path answer = hlog.resolveSibling(isBusy ? "tune-busy.txt" : "tune.txt");
-            final List<String> command = new ArrayList<>(List.of("nohup"));
-            command.addAll(ChildProcess.java(List.of(), Main.class, List.of("tune", "--pauses",
-                    hlog.toAbsolutePath().getParent().toString(), "--sample", length)));
-            command.addAll(options);
-            final Process sampler = new ProcessBuilder(command).redirectErrorStream(true)
-                    .redirectOutput(answer.toFile()).start();
-            say("Process " + sampler.pid() + " is sampling in the background until the sample"
-                    + " covers " + length + ", and will write its answer to " + answer + ".");
-        }
-
-        private void take(final Duration missing) {
-            final long everyMs =
-                    Math.max(BETWEEN_LINES.toMillis(), missing.toMillis() / MOST_LINES);
-            final long startNs = System.nanoTime();
-            final ScheduledExecutorService progress = Executors.newSingleThreadScheduledExecutor();
-            var _ = progress.scheduleAtFixedRate(
-                    () -> say("  " + time(Duration.ofSeconds(
-                            TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - startNs))) + " of "
-                            + time(missing)), everyMs, everyMs, TimeUnit.MILLISECONDS);
-            try {
-                if (isBusy) {
-                    HostPauseSampler.sampleUnderLoad(hlog, missing,
-                            hlog.toAbsolutePath().getParent());
-                } else {
-                    HostPauseSampler.sample(hlog, missing);
-                }
-            } finally {
-                progress.shutdownNow();
-            }
-        }
-
-        private static String time(final Duration duration) {
-            return TuneCommand.time(duration.toMillis() / MILLIS_PER_HOUR);
-        }
-
-        private void say(final String line) {
-            out.println(line);
-            out.flush();
-        }
     }
 }

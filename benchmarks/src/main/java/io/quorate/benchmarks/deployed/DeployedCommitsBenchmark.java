@@ -41,10 +41,6 @@ public class DeployedCommitsBenchmark extends CommitBenchmarkBase {
     @Param({"3"})
     public int nodes;
 
-    /** With {@code required}, all connections are authenticated and encrypted. */
-    @Param({"off"})
-    public String security;
-
     /** {@code hosts}, {@code loopback}, {@code loopback-64k} or {@code ssh}; see {@link Links}. */
     @Param({"hosts"})
     public String links;
@@ -55,19 +51,7 @@ public class DeployedCommitsBenchmark extends CommitBenchmarkBase {
 
     /** The round trip between all sites; without a network, between all members. */
     @Param({"0"})
-    public int roundTripMs;
-
-    /** Between the members: {@code aeron-udp} or {@code tcp}. */
-    @Param({"aeron-udp"})
-    public String transport;
-
-    /** From the client to the members: {@code tcp}, or the {@code same} as between them. */
-    @Param({"same"})
-    public String clientTransport;
-
-    /** With {@code own-thread}, each media driver has a thread of its own. */
-    @Param({"auto"})
-    public String driver;
+    public String roundTrip;
 
     /** Independent TCP clients with one put each; 0 for one client with a window. */
     @Param({"0"})
@@ -76,6 +60,10 @@ public class DeployedCommitsBenchmark extends CommitBenchmarkBase {
     /** Further TCP clients of the leader, which only keep their sessions open. */
     @Param({"0"})
     public int idleClients;
+
+    /** The folder of an unpacked server, such as an earlier release; empty for this build. */
+    @Param({""})
+    public String server;
 
     /** Any settings of the members, such as {@code heartbeat=5ms check.interval=20ms}. */
     @Param({""})

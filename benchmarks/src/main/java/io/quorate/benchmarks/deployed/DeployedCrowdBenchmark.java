@@ -41,24 +41,17 @@ import org.openjdk.jmh.infra.BenchmarkParams;
 @Fork(5)
 @Warmup(iterations = 0)
 @Measurement(iterations = 1)
-@Measures(members = Members.PROCESSES, trialSeconds = 35, settings = "durability=page-cache")
+@Measures(members = Members.PROCESSES, trialSeconds = 35,
+        settings = {"durability=page-cache", "security=required"})
 public class DeployedCrowdBenchmark {
     private static final int MEMBERS = 3;
 
     @Param({"1000"})
     public int clients;
 
-    /** With {@code required}, each client makes a handshake. */
-    @Param({"required"})
-    public String security;
-
     /** {@code hosts}, {@code loopback}, {@code loopback-64k} or {@code ssh}; see {@link Links}. */
     @Param({"hosts"})
     public String links;
-
-    /** Between the members: {@code aeron-udp} or {@code tcp}. */
-    @Param({"aeron-udp"})
-    public String transport;
 
     /** Any settings of the members, such as {@code heartbeat=5ms check.interval=20ms}. */
     @Param({""})

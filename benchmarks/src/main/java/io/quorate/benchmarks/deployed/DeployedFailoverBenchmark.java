@@ -8,6 +8,7 @@ import io.quorate.benchmarks.input.Measures.Trait;
 import io.quorate.benchmarks.input.Members;
 import io.quorate.benchmarks.process.ProcessCluster;
 import io.quorate.benchmarks.trial.TrialRunner;
+import io.quorate.internal.node.config.Units;
 import io.quorate.results.Links;
 import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.Benchmark;
@@ -49,10 +50,6 @@ public class DeployedFailoverBenchmark {
     @Param({"3"})
     public int nodes;
 
-    /** With {@code required}, all connections are authenticated and encrypted. */
-    @Param({"off"})
-    public String security;
-
     /** {@code hosts}, {@code loopback}, {@code loopback-64k} or {@code ssh}; see {@link Links}. */
     @Param({"hosts"})
     public String links;
@@ -63,19 +60,7 @@ public class DeployedFailoverBenchmark {
 
     /** The round trip between all sites; without a network, between all members. */
     @Param({"0"})
-    public int roundTripMs;
-
-    /** Between the members: {@code aeron-udp} or {@code tcp}. */
-    @Param({"aeron-udp"})
-    public String transport;
-
-    /** From the client to the members: {@code tcp}, or the {@code same} as between them. */
-    @Param({"same"})
-    public String clientTransport;
-
-    /** With {@code own-thread}, each media driver has a thread of its own. */
-    @Param({"auto"})
-    public String driver;
+    public String roundTrip;
 
     /** How much heap each member touches as it starts, in MiB. */
     @Param({"256"})
@@ -90,7 +75,11 @@ public class DeployedFailoverBenchmark {
 
     /** How long each trial at least watches for needless elections, before its fault. */
     @Param({"0"})
-    public int calmMs;
+    public String calm;
+
+    /** The folder of an unpacked server, such as an earlier release; empty for this build. */
+    @Param({""})
+    public String server;
 
     /** Any settings of the members, such as {@code heartbeat=5ms check.interval=20ms}. */
     @Param({""})
@@ -106,7 +95,7 @@ public class DeployedFailoverBenchmark {
         cluster = new ProcessCluster(members.plan().touchedHeap((long) touchedMib << 20));
         cluster.awaitLeader();
         faults = new LeaderFaultTrial(cluster, Fault.ofLabel(fault), members.schedule(),
-                TimeUnit.MILLISECONDS.toNanos(calmMs), members.seed());
+                Units.parseDuration(calm), members.seed());
         trials = new TrialRunner(faults, params, members.seed());
     }
 

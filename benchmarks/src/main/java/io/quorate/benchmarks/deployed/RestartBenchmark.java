@@ -73,7 +73,7 @@ public class RestartBenchmark {
 
     /** The round trip between all sites; without a network, between all members. */
     @Param({"0"})
-    public int roundTripMs;
+    public String roundTrip;
 
     /** Any settings of the members, such as {@code heartbeat=5ms check.interval=20ms}. */
     @Param({""})

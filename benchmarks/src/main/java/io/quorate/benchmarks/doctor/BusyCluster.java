@@ -28,8 +28,8 @@ final class BusyCluster implements AutoCloseable {
     BusyCluster(final Path directory) {
         rig = ClusterRig.launch(RigConfig.of(Map.of("storage", "mapped",
                 "threading", "thread-per-node", "window", Integer.toString(WINDOW),
-                "heartbeatMs", "50", "electionTimeoutMinMs", Integer.toString(TIMEOUT_MS),
-                "electionTimeoutMaxMs", Integer.toString(2 * TIMEOUT_MS),
+                "heartbeat", "50ms", "election-timeout", TIMEOUT_MS + "ms.." + 2 * TIMEOUT_MS
+                        + "ms",
                 "dir", directory.toString())));
         client.setDaemon(true);
     }

@@ -47,7 +47,7 @@ public final class HistoryRun {
     /** Runs the clients, reports the progress, and returns the history. */
     public List<HistoryLine> run(final Consumer<String> progress) {
         final RigConfig config = RigConfig.of(Map.of("nodes", Integer.toString(MEMBERS),
-                "heartbeatMs", "20", "electionTimeoutMinMs", "150", "electionTimeoutMaxMs", "300",
+                "heartbeat", "20ms", "election-timeout", "150ms..300ms",
                 "threading", "thread-per-node", "payload", "256", "transport", transport));
         try (ClusterRig rig = ClusterRig.launch(config, customizer())) {
             rig.awaitLeader();

@@ -8,29 +8,23 @@ import io.quorate.node.ConfigException;
 import io.quorate.node.NodeConfig;
 import io.quorate.node.NodeConfigBuilder;
 import io.quorate.port.TransportException;
-import io.quorate.results.run.Spellings;
+import io.quorate.results.run.Parameters;
 import io.quorate.security.Keyring;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Finds the members' settings among a benchmark's parameters, and has a member's parser check. */
 public final class MemberSettings {
-    public static final String HEARTBEAT = "heartbeat";
-    public static final String DETECTOR = "detector";
-    public static final String CHECK_INTERVAL = "check.interval";
-    public static final String CHECK_TIMEOUT = "check.timeout";
     public static final String LINK = "detector.link";
-    public static final String USUAL_CHECK_INTERVAL = "10ms";
-
-    /** The settings of {@code examples/cluster-N.properties}. */
-    public static final Map<String, String> OF_EXAMPLES = Map.of(HEARTBEAT, "50ms",
-            Spellings.TIMEOUT, "500ms..1s", LINK, "tcp", "transport.tcp.port-offset", "1000");
+    /** Marks a member's setting whose name also belongs to a parameter with another meaning. */
+    public static final String PREFIX = "member.";
+    /** With the value {@code shared}, Aeron's media driver has a thread of its own. */
+    public static final String DRIVER = "transport.aeron.threading";
 
     /** The settings that belong to one member of one cluster. */
     private static final Map<String, String> OF_ONE_MEMBER = Map.of(
@@ -52,16 +46,15 @@ public final class MemberSettings {
 
     /** Returns the member's setting that a parameter stands for; empty if it stands for none. */
     public static Optional<String> keyOf(final String parameter) {
-        final String name = Spellings.name(parameter);
-        return name.matches("window|seed") ? Optional.empty()
-                : Optional.of(name.replaceFirst("^member\\.(?=window$|seed$)", ""))
+        return parameter.matches("window|seed") ? Optional.empty()
+                : Optional.of(parameter.replaceFirst("^member\\.(?=window$|seed$)", ""))
                         .filter(Settings::isKnown);
     }
 
     /** Returns the names under which settings are parameters; {@code N} stands for a number. */
     public static List<String> names() {
         return Settings.ALL.stream().map(setting ->
-                (setting.key().matches("window|seed") ? Spellings.PREFIX : "") + setting.key())
+                (setting.key().matches("window|seed") ? PREFIX : "") + setting.key())
                 .toList();
     }
 
@@ -78,6 +71,11 @@ public final class MemberSettings {
         final String why;
         if (key.equals("shards")) {
             why = "it measures one Raft group; run Shards or ShardsFailover";
+        } else if (members == Members.SIMULATED) {
+            why = key.matches("heartbeat|detector|(election|check|phi|rtt).*") ? null
+                    : "simulated members have only the settings of elections";
+        } else if (members == Members.RIG && pair.equals(DRIVER + "=shared")) {
+            why = null;
         } else if (members == Members.PROCESSES) {
             why = pair.matches("threading=inline|transport=(loopback|aeron-ipc)")
                     ? pair + " needs members in one JVM; run CommitThroughput or FailoverTime"
@@ -94,48 +92,12 @@ public final class MemberSettings {
         return whyNever(key).or(() -> Optional.ofNullable(why));
     }
 
-    /** Returns the settings of a benchmark's members: its defaults, and what is given. */
-    public static SortedMap<String, String> of(final Declaration benchmark,
-            final Map<String, String> params) {
-        final Map<String, String> defaults =
-                new TreeMap<>(benchmark.members() == Members.PROCESSES ? OF_EXAMPLES : Map.of());
-        defaults.putAll(benchmark.settings());
-        return of(defaults, params);
-    }
-
-    /**
-     * Returns these defaults, and over them the settings among the parameters. A member's own
-     * intervals of checks would make a trial last 33 s, so they have other defaults here. With a
-     * check interval of 0, the detectors that send checks are left out.
-     */
-    public static SortedMap<String, String> of(final Map<String, String> defaults,
-            final Map<String, String> params) {
-        final SortedMap<String, String> settings = new TreeMap<>(defaults);
-        Spellings.ofMember(withBothTimeouts(params, defaults)).forEach((name, value) ->
-                keyOf(name).ifPresent(key -> settings.put(key, value)));
-        if (settings.remove(CHECK_INTERVAL, "0")) {
-            settings.computeIfPresent(DETECTOR, (key, named) -> withoutChecks(named));
-        }
-        if (hasChecks(settings.getOrDefault(DETECTOR, ""))) {
-            settings.putIfAbsent(CHECK_INTERVAL, USUAL_CHECK_INTERVAL);
-            settings.putIfAbsent(CHECK_TIMEOUT, timeoutIn(settings).replaceFirst("\\.\\..*", ""));
-        }
+    /** Returns the settings among the parameters in force, as a member's file has them. */
+    public static SortedMap<String, String> of(final Map<String, String> inForce) {
+        final SortedMap<String, String> settings = new TreeMap<>();
+        inForce.forEach((name, value) -> keyOf(name).ifPresent(key -> settings.put(key, value)));
+        settings.remove(Parameters.CHECK_INTERVAL, Parameters.OFF);
         return settings;
-    }
-
-    /** Returns the parameters; if they have one end of the election timeout, with the other. */
-    public static Map<String, String> withBothTimeouts(final Map<String, String> params,
-            final Map<String, String> defaults) {
-        final Map<String, String> whole = new TreeMap<>(params);
-        if (whole.containsKey(Spellings.TIMEOUT_MIN) || whole.containsKey(Spellings.TIMEOUT_MAX)) {
-            Spellings.asFields(Spellings.TIMEOUT, timeoutIn(defaults)).forEach(whole::putIfAbsent);
-        }
-        return whole;
-    }
-
-    /** Returns the election timeout of members with these settings. */
-    public static String timeoutIn(final Map<String, String> settings) {
-        return settings.getOrDefault(Spellings.TIMEOUT, Settings.ELECTION_TIMEOUT.defaultText());
     }
 
     /** Returns the names in a value of {@code detector}. */
@@ -150,25 +112,19 @@ public final class MemberSettings {
                 || name.equals(DetectorKind.RTT.label()));
     }
 
-    private static String withoutChecks(final String detector) {
-        final String others = detectors(detector).filter(name -> !hasChecks(name))
-                .collect(Collectors.joining(","));
-        return others.isEmpty() ? DetectorKind.ELECTION_TIMEOUT.label() : "any(" + others + ")";
-    }
-
-    /** Returns whether a check interval turns the checks off. */
-    public static boolean isNoInterval(final String value) {
-        return value.matches("0([num]?s|m|min|h)?");
-    }
-
-    /** Throws an {@link IllegalArgumentException} if the value is out of the setting's range. */
-    public static void check(final String key, final String value) {
+    /** Throws an {@link IllegalArgumentException} if a setting is given a value that it lacks. */
+    public static void check(final String name, final String value) {
+        final String plain = SettingsInForce.plain(name, value);
         try {
-            if (!key.equals(CHECK_INTERVAL) || !isNoInterval(value)) {
-                Settings.check(key, value);
+            if (!SettingsInForce.isRule(name, value)
+                    && !(name.equals(Parameters.CHECK_INTERVAL) && plain.equals(Parameters.OFF))) {
+                keyOf(name).ifPresent(key -> Settings.check(key, plain));
             }
         } catch (final ConfigException e) {
-            throw new IllegalArgumentException(e.getMessage(), e);
+            final String range = value.replaceFirst("^(\\d+) ?(?:-|\\.\\.) ?(\\d+)(m?s)$",
+                    "$1$3..$2$3");
+            throw new IllegalArgumentException(
+                    e.getMessage() + (range.equals(value) ? "" : "; write " + range), e);
         }
     }
 
@@ -183,6 +139,10 @@ public final class MemberSettings {
             final NodeConfigBuilder builder = NodeConfig.builder().cluster(1).self(1)
                     .set("directory", "unused").security(Keyring.OFF);
             IntStream.rangeClosed(1, voters).forEach(id -> builder.member(id, "localhost:" + id));
+            if (settings.containsKey("transport.client")
+                    && !"tcp".equals(settings.get("transport"))) {
+                builder.set("transport.tcp.port-offset", "1000");        // as processes have it
+            }
             settings.forEach(builder::set);
             final NodeConfig config = builder.build();
             if (!config.wire().transport().equals("tcp")) {
@@ -196,10 +156,14 @@ public final class MemberSettings {
 
     /** Returns the longest time until a silent leader is suspected, in nanoseconds. */
     public static long detectionNsMax(final NodeConfig.Timing timing) {
+        return Math.max(checksNs(timing), timing.electionTimeoutNsMax());
+    }
+
+    /** Returns the longest time until checks suspect a silent leader; 0 without checks. */
+    public static long checksNs(final NodeConfig.Timing timing) {
         final DetectorSettings detector = timing.detection().detector();
-        final long checksNs = detector.hasFollowerChecks()
+        return detector.hasFollowerChecks()
                 ? detector.checkRetries() * (detector.checkIntervalNs() + detector.checkTimeoutNs())
                 : 0;
-        return Math.max(checksNs, timing.electionTimeoutNsMax());
     }
 }

@@ -12,12 +12,14 @@ public enum Members {
     NODES,
     /** Processes that the fork starts, which may be on other hosts. */
     PROCESSES,
+    /** Members in virtual time. */
+    SIMULATED,
     /** A cluster that is already running. */
     RUNNING;
 
     /** Returns whether the benchmark starts members, and so can give them settings. */
     public boolean takeSettings() {
-        return this == RIG || this == NODES || this == PROCESSES;
+        return this == RIG || this == NODES || this == PROCESSES || this == SIMULATED;
     }
 
     /** Returns whether the members run outside the fork's JVM. */

@@ -12,6 +12,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.cfg.JsonNodeFeature;
@@ -165,6 +166,31 @@ public final class TomlTable {
             values.put(key, value.asString(""));
         } else {
             throw wrong(key, "must be a single value");
+        }
+    }
+
+    /** Returns all keys that were not read yet as {@link #others} does, each with its values. */
+    public Map<String, List<String>> lists() {
+        final Map<String, List<String>> lists = new TreeMap<>();
+        node.properties().stream().filter(entry -> known.add(entry.getKey()))
+                .forEach(entry -> collect(entry.getKey(), entry.getValue(), lists));
+        return lists;
+    }
+
+    private void collect(final String key, final JsonNode value,
+            final Map<String, List<String>> lists) {
+        if (value.isObject() && !value.isEmpty()) {
+            value.properties().forEach(entry ->
+                    collect(key + '.' + entry.getKey(), entry.getValue(), lists));
+            return;
+        }
+        final List<String> values = (value.isArray() ? value.valueStream() : Stream.of(value))
+                .map(each -> each.isValueNode() ? each.asString("") : "").toList();
+        if (values.isEmpty() || values.contains("")) {
+            throw wrong(key, "must be a value or a list of values");
+        }
+        if (lists.put(key, values) != null) {
+            throw wrong(key, "is given twice; leave one out");
         }
     }
 

@@ -44,22 +44,12 @@ public final class NetworkFiles {
      * @throws IllegalArgumentException if a parameter or its file is invalid
      */
     public static Network of(final Map<String, String> params) {
-        final String roundTrip = params.getOrDefault(Network.ROUND_TRIP, "0");
-        if (!roundTrip.matches("-?\\d{1,9}")) {
-            throw new IllegalArgumentException(
-                    Network.ROUND_TRIP + " must be a whole number, not '" + roundTrip + "'");
-        }
         try {
             return find(params.getOrDefault(Network.KEY, Network.NONE.name()))
-                    .withRoundTripMs(Integer.parseInt(roundTrip));
+                    .withRoundTrip(params.getOrDefault(Network.ROUND_TRIP, "0"));
         } catch (final BadInputException e) {
             throw new IllegalArgumentException(e.getMessage(), e);
         }
-    }
-
-    /** Does the same for the values of the two parameters. */
-    public static Network of(final String network, final int roundTripMs) {
-        return of(Map.of(Network.KEY, network, Network.ROUND_TRIP, Integer.toString(roundTripMs)));
     }
 
     /**

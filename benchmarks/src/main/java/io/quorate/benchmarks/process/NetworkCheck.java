@@ -108,7 +108,7 @@ final class NetworkCheck {
         if (!parties.get(from).host.call(() -> isEchoed(at))) {
             throw blocked(from, to, "UDP", "let the firewall pass datagrams of 1,408 bytes to "
                     + (to == 0 ? "all ports" : MEMBER_PORTS) + ", or avoid UDP with -p "
-                    + (from == 0 || to == 0 ? "clientTransport=tcp" : "transport=tcp"));
+                    + (from == 0 || to == 0 ? "transport.client=tcp" : "transport=tcp"));
         }
     }
 

@@ -1,8 +1,7 @@
 package io.quorate.benchmarks.process;
 
 import io.quorate.benchmarks.cluster.Fault;
-import io.quorate.benchmarks.input.MemberSettings;
-import io.quorate.benchmarks.input.ParameterLabels;
+import io.quorate.benchmarks.input.SettingsInForce;
 import io.quorate.internal.sockets.TcpSettings;
 import io.quorate.results.Links;
 import io.quorate.results.network.Network;
@@ -68,8 +67,8 @@ public final class ProcessClusterPlan {
      */
     public static ProcessClusterPlan ofExamples(final int voters) {
         final ProcessClusterPlan plan = new ProcessClusterPlan(voters).clientTransport(SAME);
-        MemberSettings.OF_EXAMPLES.forEach(plan::set);
-        return plan;
+        SettingsInForce.defaults("heartbeat|election-timeout|detector.link").forEach(plan::set);
+        return plan.set("transport.tcp.port-offset", "1000");
     }
 
     /** Sets the members' transport. Call it last, as it drops the options of the other one. */
@@ -133,12 +132,6 @@ public final class ProcessClusterPlan {
         network = between;
         seed = between.isNone() ? 0 : draws.getAsLong();
         return this;
-    }
-
-    /** Leaves the media drivers at their default ({@code auto}), or gives each a thread. */
-    public ProcessClusterPlan driver(final String mode) {
-        return ParameterLabels.require("driver", mode, "auto", "own-thread").equals("auto") ? this
-                : set("transport.aeron.threading", "shared");
     }
 
     /** Sets {@code security}. Unless that is off, members and clients get new keys. */

@@ -3,10 +3,13 @@ package io.quorate.benchmarks.remote;
 import io.quorate.benchmarks.LoadParams;
 import io.quorate.benchmarks.load.ClientTarget;
 import io.quorate.benchmarks.load.RecordedClosedLoop;
+import io.quorate.node.NodeCounter;
+import io.quorate.port.TransportFactory.Peer;
 import io.quorate.server.cli.BadInputException;
 import io.quorate.server.client.RemoteCluster;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import org.agrona.CloseHelper;
 import org.openjdk.jmh.annotations.BenchmarkMode;
 import org.openjdk.jmh.annotations.Fork;
@@ -35,9 +38,11 @@ import org.openjdk.jmh.runner.IterationType;
 @Measurement(iterations = 5, time = 2)
 public abstract class ClientBenchmarkBase {
     static final int REQUESTS = 1024;                    // of one invocation of a closed loop
+    private static final long ANSWER_NS = TimeUnit.SECONDS.toNanos(10);
 
     ClientTarget target;                                 // null if a subclass has its own clients
     RecordedClosedLoop loop;
+
     /**
      * The cluster that the parameter {@code cluster} names.
      *
@@ -60,9 +65,31 @@ public abstract class ClientBenchmarkBase {
     }
 
     @TearDown(Level.Iteration)
-    public void endIteration(final IterationParams iteration) {
+    public void endIteration(final BenchmarkParams params, final IterationParams iteration) {
         loop.end(iteration);
         verify();
+        if (params.getParam("cluster") != null
+                && iteration.getType() == IterationType.MEASUREMENT) {
+            requireAllMembers(cluster(params.getParam("cluster")));
+        }
+    }
+
+    /** Without a follower, the figure would be that of a smaller cluster. */
+    static void requireAllMembers(final RemoteCluster cluster) {
+        for (final Peer member : cluster.members()) {
+            final long endNs = System.nanoTime() + ANSWER_NS;
+            try (RemoteStatusPoller status = new RemoteStatusPoller(cluster, member)) {
+                while (status.counter(NodeCounter.LEADER) == 0) {
+                    if (System.nanoTime() - endNs > 0) {
+                        throw new IllegalStateException("member " + member.id() + " does not answer"
+                                + " or knows no leader, so the result would be that of a smaller"
+                                + " cluster; start it, or take it out of " + cluster.file());
+                    }
+                    status.turn(0);
+                    LockSupport.parkNanos(1_000_000);
+                }
+            }
+        }
     }
 
     /** Throws if the iteration that has just ended does not count. */

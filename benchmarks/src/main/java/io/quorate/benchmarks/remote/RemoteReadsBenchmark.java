@@ -18,8 +18,7 @@ import org.openjdk.jmh.infra.BenchmarkParams;
  * How many reads a second does a cluster that runs elsewhere answer at each level, and how long
  * does each take? A closed loop keeps {@code window} reads outstanding, sent over the network to
  * the leader, or to the {@code member} of an id. {@code quorate run --cluster FILE} names the
- * cluster. A lease needs members whose {@code promise} is set; without one such a read is confirmed
- * by a round.
+ * cluster. {@code level=lease} needs members whose {@code promise} is set.
  */
 @BenchmarkQuestion("How many reads a second does a remote cluster answer at each level?")
 @Measures(members = Members.RUNNING, histogram = "remote-read", ranges = "window=1..16384")
@@ -27,7 +26,7 @@ public class RemoteReadsBenchmark extends ClientBenchmarkBase {
     @Param({""})
     public String cluster;
 
-    @Param({"linearizable", "lease", "bounded", "local"})
+    @Param({"linearizable", "bounded", "local"})
     public String level;
 
     @Param({"0"})
@@ -38,6 +37,9 @@ public class RemoteReadsBenchmark extends ClientBenchmarkBase {
 
     @Setup(Level.Trial)
     public void start(final BenchmarkParams params) {
+        if (level.equalsIgnoreCase("lease")) {
+            GetLoadTarget.requireLease(cluster(cluster));
+        }
         target = new GetLoadTarget(cluster(cluster),
                 ReadLevel.valueOf(level.toUpperCase(Locale.ROOT)), member, window);
         loop = new RecordedClosedLoop(params, target, window,

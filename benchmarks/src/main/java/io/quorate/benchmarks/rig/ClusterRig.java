@@ -34,7 +34,7 @@ import org.agrona.concurrent.SystemNanoClock;
  * <pre>
  *   inline             the caller's thread: turn() ──► member 1, member 2, member 3, media driver
  *   thread-per-node    each member has a thread; turn() only checks whether one has failed
- *   driver=own-thread  the media driver has a thread of its own in either case
+ *   transport.aeron.threading=shared  the media driver has a thread of its own in either case
  * </pre>
  * Log entries that all members have applied are purged while the cluster runs. One thread calls
  * everything here.

@@ -1,8 +1,8 @@
 package io.quorate.benchmarks.rig;
 
-import io.quorate.benchmarks.input.Declaration;
 import io.quorate.benchmarks.input.MemberSettings;
 import io.quorate.benchmarks.input.ParameterLabels;
+import io.quorate.benchmarks.input.SettingsInForce;
 import io.quorate.benchmarks.network.NetworkFiles;
 import io.quorate.benchmarks.process.TempDataDirectory;
 import io.quorate.internal.frames.SessionEntry;
@@ -11,7 +11,7 @@ import io.quorate.node.Threading;
 import io.quorate.port.Durability;
 import io.quorate.results.Links;
 import io.quorate.results.network.Network;
-import io.quorate.results.run.Spellings;
+import io.quorate.results.run.Parameters;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Set;
@@ -38,8 +38,8 @@ import org.agrona.BitUtil;
 public record RigConfig(int nodes, int observers, int spares, NodeConfig member, Set<String> given,
         int payload, long ballastBytes, Path parent, long seed, boolean hasDriverThread,
         Network network, Links links) {
-    private static final Map<String, String> DEFAULTS = Map.of(MemberSettings.HEARTBEAT, "10ms",
-            Spellings.TIMEOUT, "50ms..100ms", "storage", "chronicle", "durability", "page-cache",
+    private static final Map<String, String> DEFAULTS = Map.of(Parameters.HEARTBEAT, "10ms",
+            Parameters.TIMEOUT, "50ms..100ms", "storage", "chronicle", "durability", "page-cache",
             "threading", "inline", "max-reply", "0B", MemberSettings.LINK, NodeConfig.Wire.NO_LINK);
     private static final Map<String, String> NO_BREAKERS = Map.of("breaker.in-flight", "0B",
             "breaker.uncommitted", "0B", "breaker.backlog", "0B", "breaker.total", "0B",
@@ -54,13 +54,6 @@ public record RigConfig(int nodes, int observers, int spares, NodeConfig member,
         }
     }
 
-    /** Reads the parameters of a benchmark, with the settings that it declares as defaults. */
-    public static RigConfig of(final Declaration benchmark, final Map<String, String> params) {
-        final Map<String, String> all = new TreeMap<>(benchmark.settings());
-        all.putAll(params);
-        return of(all);
-    }
-
     /**
      * Reads JMH's parameters; those that are missing take their defaults.
      *
@@ -71,20 +64,22 @@ public record RigConfig(int nodes, int observers, int spares, NodeConfig member,
         final int payload = number(params, "payload", 32, Long.BYTES, 1 << 20);
         number(params, "window", 1, 1, 32_768);
         final long ballastBytes = ballastBytes(params);
-        final Set<String> given = MemberSettings.of(Map.of(), params).keySet();
+        final Set<String> given = MemberSettings.of(params).keySet();
         final Map<String, String> defaults = new TreeMap<>(DEFAULTS);
         defaults.put("max-command", payload + "B");
         defaults.put("segment", segmentBytes(payload, ballastBytes) + "B");
-        if (!isOn(params, "breakers", "off", "on") && !has(given, "breaker.")) {
+        if (!has(given, "breaker.")) {
             defaults.putAll(NO_BREAKERS);
         }
-        isOn(params, "evidence", "timeout", "connection");
+        final Map<String, String> settings =
+                MemberSettings.of(SettingsInForce.of(defaults, params));
+        final boolean hasDriverThread = settings.remove(MemberSettings.DRIVER, "shared");
         return new RigConfig(nodes, number(params, "observers", 0, 0, 10),
                 number(params, "spares", 0, 0, 10),
-                parse(MemberSettings.of(defaults, params), nodes), given, payload, ballastBytes,
+                parse(settings, nodes), given, payload, ballastBytes,
                 TempDataDirectory.parent(params.getOrDefault("dir", "")),
                 number(params, "seed", 42, Integer.MIN_VALUE, Integer.MAX_VALUE),
-                isOn(params, "driver", "auto", "own-thread"), NetworkFiles.of(params),
+                hasDriverThread, NetworkFiles.of(params),
                 Links.ofOneJvm(params.getOrDefault(Links.KEY, Links.LOOPBACK.label())));
     }
 
@@ -120,12 +115,6 @@ public record RigConfig(int nodes, int observers, int spares, NodeConfig member,
 
     private static int entryBytes(final int commandBytes) {
         return Math.max(commandBytes + SessionEntry.HEAD_LENGTH, 4096);
-    }
-
-    /** Whether a two-valued parameter is set to {@code on}; its default is {@code off}. */
-    private static boolean isOn(final Map<String, String> params, final String key,
-            final String off, final String on) {
-        return ParameterLabels.require(key, params.getOrDefault(key, off), off, on).equals(on);
     }
 
     private static int number(final Map<String, String> params, final String key,

@@ -113,13 +113,23 @@ final class OpenLoopWriter implements AutoCloseable {
         return last.outcome() + switch (last.outcome()) {
             case INDETERMINATE, NOT_LEADER ->
                 "; response-timeout and call-timeout in [load] must exceed the time of a write";
+            case COMMITTED -> ", but not stored; the cluster has no key-value store, or it is full";
             default -> " " + last.text();
         };
     }
 
+    /** A put is also committed if the state machine refuses it. */
+    private static boolean isStored(final Reply reply) {
+        try {
+            return KeyValue.status(reply.bytes()) == KeyValue.Status.OK;
+        } catch (final IllegalStateException ofAnotherStateMachine) {
+            return false;
+        }
+    }
+
     private void onFirstReply(final int shard, final Reply reply) {
         open--;
-        if (reply.outcome() == Outcome.COMMITTED) {
+        if (reply.outcome() == Outcome.COMMITTED && isStored(reply)) {
             committedFirstPuts.incrementAndGet();
             leaders[shard] = reply.leaderId();
         } else {
@@ -170,7 +180,7 @@ final class OpenLoopWriter implements AutoCloseable {
         if (reply.overload() != null) {
             refusedBy.merge(reply.overload().breaker().label(), 1L, Long::sum);
         }
-        if (reply.outcome() == Outcome.COMMITTED) {
+        if (reply.outcome() == Outcome.COMMITTED && isStored(reply)) {
             acknowledged[(int) (number % KEYS)] = number + 1L;
             if (reply.leaderId() != 0 && reply.leaderId() != leaders[shard(number)]) {
                 leaders[shard(number)] = reply.leaderId();

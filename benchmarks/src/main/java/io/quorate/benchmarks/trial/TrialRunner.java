@@ -3,6 +3,7 @@ package io.quorate.benchmarks.trial;
 import io.quorate.benchmarks.input.JmhParamsConverter;
 import io.quorate.benchmarks.profile.ElectionPhasesProfiler;
 import io.quorate.results.host.NoiseMeter;
+import io.quorate.results.run.Measure;
 import io.quorate.results.run.RunPart;
 import io.quorate.results.run.Timeline;
 import io.quorate.results.run.Trial;
@@ -22,6 +23,7 @@ public final class TrialRunner implements AutoCloseable {
     private final BenchmarkParams params;
     private final long seed;
     private int trials;
+    private long performedNs;
     private NoiseMeter.Moment began;
 
     /** {@code seed} is that of the trials' random choices, for the record. */
@@ -40,7 +42,9 @@ public final class TrialRunner implements AutoCloseable {
 
     /** Runs the measured part, and nothing else. */
     public void perform() {
+        final long startNs = System.nanoTime();
         orFail(experiment::perform);
+        performedNs = System.nanoTime() - startNs;
     }
 
     /** Repairs and checks the cluster after the measured part, and records the trial. */
@@ -54,6 +58,9 @@ public final class TrialRunner implements AutoCloseable {
     private void record(final RepeatableTrial.Result result, final Collection<String> flags,
             final boolean isWarmup) {
         Trial measured = result.addTo(next().with(experiment.counts()));
+        if (result.times().isEmpty()) {
+            measured = measured.with(Measure.MISSED_NS, performedNs);
+        }
         for (final String flag : flags) {
             measured = measured.flagged(flag);
         }

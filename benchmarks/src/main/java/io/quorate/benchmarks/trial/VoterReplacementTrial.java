@@ -13,6 +13,7 @@ import io.quorate.results.run.Measure;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import org.openjdk.jmh.results.Result;
 
 /**
  * Measures one membership change at a time: under an open-loop load, all voters are replaced by as
@@ -79,8 +80,8 @@ public final class VoterReplacementTrial implements RepeatableTrial {
     private static void requireDone(final ChangeAnswer answer) {
         if (answer.state() == ChangeState.LOST || answer.code() == Refusal.NOT_LEADER) {
             throw new IllegalStateException("the leader lost its leadership before it had replaced"
-                    + " the members, so the change cannot be timed: raise electionTimeoutMinMs and"
-                    + " electionTimeoutMaxMs, or run on a quieter machine");
+                    + " the members, so the change cannot be timed: raise election-timeout, or"
+                    + " run on a quieter machine");
         } else if (!answer.isDone()) {
             throw new IllegalStateException("the members were not replaced: " + answer);
         }

@@ -1,6 +1,8 @@
 package io.quorate.benchmarks.virtual;
 
 import io.quorate.detector.Detection;
+import io.quorate.node.NodeConfig;
+import io.quorate.results.election.ElectionModel;
 import io.quorate.results.network.Network;
 import java.util.concurrent.TimeUnit;
 
@@ -25,7 +27,7 @@ public record VirtualClusterSettings(int nodes, long heartbeatNs, long timeoutNs
      * @param voteDelayNs what every vote's answer is held back by: a defect to be found
      * @param network     delays each message further, and repairs what it loses
      */
-    public record Wire(long delayNsMin, long delayNsMax, 
+    public record Wire(long delayNsMin, long delayNsMax,
             long voteDelayNs, Network network) {
         /** A network with the same delay for all messages, and no loss. */
         public static Wire of(final double delayMs) {
@@ -71,6 +73,14 @@ public record VirtualClusterSettings(int nodes, long heartbeatNs, long timeoutNs
             final double timeoutMsMax, final Wire wire) {
         return new VirtualClusterSettings(nodes, nanos(timeoutMsMin / 2), nanos(timeoutMsMin),
                 nanos(timeoutMsMax), wire, 42);
+    }
+
+    /** The settings of members with that timing, whose messages cross that network. */
+    public static VirtualClusterSettings of(final int nodes, final NodeConfig.Timing timing,
+            final Network network) {
+        return new VirtualClusterSettings(nodes, timing.heartbeatNs(),
+                timing.electionTimeoutNsMin(), timing.electionTimeoutNsMax(),
+                Wire.of(ElectionModel.LOOPBACK_MS).over(network), 42, timing.detection());
     }
 
     /** A copy with another heartbeat interval. */

@@ -41,7 +41,7 @@ class CompareForkOptionsTest {
     void iterationsAreThoseThatWereTypedAndTrialsGoBeforeThem() {
         final List<BenchmarkCase> cases = stages("-wi 4 -w 3s -i 7 -r 500ms --trials 9");
 
-        assertEquals(List.of(0, 9), List.of(cases.get(0).warmups(), cases.get(0).iterations()));
+        assertEquals(List.of(4, 13), List.of(cases.get(0).warmups(), cases.get(0).iterations()));
         assertEquals(List.of(4L, 3000L, 7L, 500L), iterations(cases.get(1)));
     }
 
@@ -56,16 +56,18 @@ class CompareForkOptionsTest {
     }
 
     @Test
-    void aParameterThatTakesAwayADifferenceOfTwoPresetsIsNamed() {
-        assertEquals(List.of("the sides differ in heartbeat, but -p sets the same value for all of"
-                + " them"), Planned.by(
-                        "compare raft-default raft-fast -p heartbeat=5ms -p window=1")
-                        .notes().stream().filter(note -> note.contains("differ")).toList());
+    void theValuesOfAParameterAreTheSidesIfThereAreNone() {
+        final Planned plan = Planned.by(
+                "compare -p nodes=3 -p storage=chronicle,mapped -p window=1,8 --benchmark commits");
+
+        assertEquals(2, plan.sides().size());
+        assertEquals(List.of("chronicle", "chronicle", "mapped", "mapped"),
+                plan.parameter("storage"));
     }
 
     @ParameterizedTest
     @CsvSource({"-p windw=1, has a parameter windw", "-p window, is not KEY=VALUES",
-        "-p nodes=7, would replace the nodes", "-i 0, must be 1 or more",
+        "-p nodes=7, would replace the nodes", "-i 0, should be positive",
         "-r soon, JMH does not understand"})
     void whatCannotBeRunIsRefused(final String words, final String reason) {
         final String message = assertThrows(BadInputException.class, () -> stages(words))

@@ -11,8 +11,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
 import java.util.jar.Attributes;
 import java.util.jar.JarOutputStream;
 import java.util.jar.Manifest;
@@ -98,8 +96,7 @@ class ComparedBuildTest {
         try (JarOutputStream out = new JarOutputStream(Files.newOutputStream(jar), manifest)) {
             out.putNextEntry(new ZipEntry("io/quorate/benchmarks/load/LatencyProfiler.class"));
         }
-        final BenchmarkCase commits =
-                new JmhStage("commits", "CommitThroughput", Map.of(), 1, 0, 1, 1).cases().get(0);
+        final BenchmarkCase commits = Planned.asTyped("CommitThroughput").get(0);
 
         return assertThrows(ForkStarter.Failure.class,
                 () -> ComparedBuild.of(jar.toString()).orElseThrow().run(commits, List.of(),
@@ -108,40 +105,27 @@ class ComparedBuildTest {
     }
 
     @Test
-    void aParameterThatAnOlderBuildLacksMayOnlyHaveItsDefault() throws IOException {
-        final JmhStage usual = new JmhStage("commits", "DeployedCommits", Map.of(), 1, 0, 1, 1);
-        final List<BenchmarkCase> cases = usual.cases();
+    void aBuildWithOtherParametersIsRefused() throws IOException {
+        final List<BenchmarkCase> cases = Planned.asTyped("DeployedCommits");
         final Path jar = directory.resolve("old.jar");
         try (JarOutputStream out = new JarOutputStream(Files.newOutputStream(jar))) {
             out.putNextEntry(new ZipEntry("META-INF/BenchmarkList"));
             for (final BenchmarkListEntry entry : BenchmarkCatalogue.matching(
                     List.of("DeployedCommits"), List.of())) {
-                entry.getParams().get().remove("driver");
+                entry.getParams().get().remove("server");
                 out.write((entry.toLine() + "\n").getBytes(StandardCharsets.UTF_8));
             }
         }
         final ComparedBuild old = ComparedBuild.of(jar.toString()).orElseThrow();
 
-        assertEquals(Set.of("driver"), old.lackingParams(cases));
-        assertEquals("old has no parameter driver, and would measure something else; leave it out",
-                assertThrows(BadInputException.class, () -> old.lackingParams(new JmhStage("own",
-                        "DeployedCommits", Map.of("driver", List.of("own-thread")), 1, 0, 1, 1)
-                        .cases())).getMessage());
+        assertTrue(assertThrows(BadInputException.class, () -> old.requireSameBenchmarks(cases))
+                .getMessage().startsWith("old has no DeployedCommits.commit with today's param"));
     }
 
     @Tag("ci")
     @ParameterizedTest
-    @ValueSource(strings = {"no-such-commit", "heartbeatMs=10", "no-such.jar", "--help"})
+    @ValueSource(strings = {"no-such-commit", "heartbeat=10ms", "no-such.jar", "--help"})
     void otherWordsNameNoBuild(final String word) {
         assertTrue(ComparedBuild.of(word).isEmpty());
-    }
-
-    @Test
-    @Tag("ci")
-    void aBuildRunsWithTheStandardProfilersThatItHas() throws IOException {
-        final String message = failureOf(directory.resolve("b.jar"));
-
-        assertTrue(message.contains(" -prof io.quorate.benchmarks.load.LatencyProfiler\n"),
-                message);
     }
 }

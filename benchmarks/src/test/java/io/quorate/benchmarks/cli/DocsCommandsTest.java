@@ -50,8 +50,8 @@ class DocsCommandsTest {
     }
 
     private static void understand(final String command) {
-        final List<String> words = List.of(Quorate.meant(WORD.matcher(command).results()
-                .map(DocsCommandsTest::text).toArray(String[]::new)));
+        final List<String> words =
+                WORD.matcher(command).results().map(DocsCommandsTest::text).toList();
         final String verb = words.get(0);
         if (ELSEWHERE.contains(verb) || verb.equals(verb.toUpperCase(Locale.ROOT))) {
             return;

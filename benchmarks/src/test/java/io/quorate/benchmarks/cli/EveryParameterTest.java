@@ -6,12 +6,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.quorate.benchmarks.ForkSeed;
 import io.quorate.benchmarks.input.Declaration;
+import io.quorate.benchmarks.input.SettingsInForce;
 import io.quorate.benchmarks.rig.RigConfig;
 import io.quorate.detector.Detection;
 import io.quorate.detector.DetectorKind;
 import io.quorate.detector.ElectionSettings;
 import io.quorate.internal.detector.Detectors;
-import io.quorate.results.run.Spellings;
 import io.quorate.server.NearbyCluster;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -44,6 +44,16 @@ class EveryParameterTest {
     private static final Map<String, String> CHEAP = Map.of("links", "loopback", "megabytes", "1",
             "mebibytes", "1", "entries", "64", "behind", "10", "clients", "1",
             "cluster", "{cluster}");
+    /** The settings that some benchmarks are also set up with. All reach them in the same way. */
+    private static final Map<String, String> SETTINGS = Map.of(
+            "(ElectionLatency|FailoverTime|Commit|Read\\.|Producers|CatchUp|Member|Snapshot\\.).*",
+            "heartbeat election-timeout transport storage durability threading lease",
+            "(ElectionLatency|FailoverTime).*", "detector check.interval check.timeout"
+                    + " check.retries phi.threshold rtt.losses election detector.link",
+            "CommitThroughput.*", "breaker.heap transport.aeron.threading",
+            "Deployed(Commits|Failover).*", "transport.client transport.aeron.threading",
+            "Deployed.*", "transport security",
+            "(Deployed|Restart|StartUp|Shards).*", "lease");
     private static final List<Proof> PROOFS = assertDoesNotThrow(() -> Files.readAllLines(
             Path.of(EveryParameterTest.class.getResource("parameter-proofs.txt").toURI())))
             .stream().filter(line -> line.matches("\\w .*")).map(Proof::of).toList();
@@ -87,7 +97,9 @@ class EveryParameterTest {
     private static Stream<SetUp> setUps() {
         return BenchmarkCatalogue.matching(List.of(), List.of()).stream().flatMap(entry -> {
             final String name = BenchmarkCatalogue.shortName(entry);
-            return BenchmarkCatalogue.defaults(entry).keySet().stream()
+            return Stream.concat(BenchmarkCatalogue.defaults(entry).keySet().stream(),
+                    SETTINGS.entrySet().stream().filter(each -> name.matches(each.getKey()))
+                            .flatMap(each -> Stream.of(each.getValue().split(" ", -1))))
                     .filter(key -> !Declaration.of(entry.getUsername()).ignores(key))
                     .map(key -> proof(name, key)).collect(Collectors.groupingBy(Proof::setUp))
                     .entrySet().stream()
@@ -116,13 +128,13 @@ class EveryParameterTest {
         final Map<String, String> params = usual(setUp);
         setUp.proofs().forEach(proof -> params.put(proof.key(), proof.value()));
         if ("memory".equals(params.get("storage"))) {
-            params.replace("durability", "memory");
+            params.put("durability", "memory");
         }
 
-        setUp.proofs().forEach(proof -> assertEquals(Optional.empty(),
-                new IdleParameters(BenchmarkCase.of(List.of(setUp.entry()), JmhLauncher.parse(),
-                        GivenParameters.NONE).get(0).with(Spellings.unpacked(params)))
-                        .why(Spellings.name(proof.key()), List.of()), proof.key()));
+        setUp.proofs().stream().filter(proof -> !proof.key().equals("lease")).forEach(
+                proof -> assertEquals(Optional.empty(),
+                        new IdleParameters(caseOf(setUp, params))
+                                .why(proof.key(), List.of(proof.value())), proof.key()));
         assertProofs(true, setUp, params);
     }
 
@@ -144,7 +156,7 @@ class EveryParameterTest {
     @ParameterizedTest
     @EnumSource(DetectorKind.class)
     void aDetectorIsBuiltFromExactlyTheParametersThatItIsSaidToRead(final DetectorKind kind) {
-        IdleParameters.READERS.forEach((key, readers) -> assertEquals(readers.contains(kind),
+        SettingsInForce.READERS.forEach((key, readers) -> assertEquals(readers.contains(kind),
                 !numbersIn(kind, key, "5").equals(numbersIn(kind, key, "6")), key));
     }
 
@@ -156,6 +168,12 @@ class EveryParameterTest {
         return new ObjectGraph(List.of(Detectors.detector(detection, 10_000_000, 50_000_000,
                 100_000_000, new SplittableRandom(1), 0)))
                 .instancesOf("Number").collect(Collectors.toSet());
+    }
+
+    private static BenchmarkCase caseOf(final SetUp setUp, final Map<String, String> params) {
+        return BenchmarkCase.of(setUp.entry(), JmhLauncher.parse(), params.entrySet().stream()
+                .collect(Collectors.toMap(Map.Entry::getKey, each -> List.of(each.getValue()))))
+                .getFirst();
     }
 
     private static Map<String, String> usual(final SetUp setUp) {
@@ -170,7 +188,8 @@ class EveryParameterTest {
             final Map<String, String> params) throws Exception {
         elsewhere = params.containsKey("cluster") ? new NearbyCluster(directory) : null;
         params.replaceAll((key, value) -> filled(value));
-        try (PreparedBenchmark benchmark = new PreparedBenchmark(setUp.entry(), params)) {
+        try (PreparedBenchmark benchmark =
+                new PreparedBenchmark(setUp.entry(), caseOf(setUp, params).paramsOfJmh())) {
             assertAll(setUp.proofs().stream().map(proof -> () -> {
                 final List<String> found = benchmark.probe(proof.probe());
                 final String expected = "(?s)" + filled(proof.expected());

@@ -7,8 +7,8 @@ import io.quorate.benchmarks.input.MemberSettings;
 import io.quorate.benchmarks.rig.ClusterRig;
 import io.quorate.benchmarks.rig.RigConfig;
 import io.quorate.node.IngressConfig;
+import io.quorate.results.run.Parameters;
 import io.quorate.results.run.Quantity;
-import io.quorate.results.run.Spellings;
 import io.quorate.server.cli.BadInputException;
 import java.util.HashSet;
 import java.util.List;
@@ -24,9 +24,10 @@ import org.openjdk.jmh.runner.BenchmarkListEntry;
 /** Each of a member's settings reaches the members of a benchmark, or is refused with a reason. */
 class EverySettingTest {
     /** No default has these values, and no two numbers are equal. */
-    private static final Map<String, String> VALUES = Spellings.unpack("""
+    private static final Map<String, String> VALUES = Parameters.parse("""
             cluster.id=2 member.id=1 member.1=a:1 priority.1=77 directory=x bootstrap=true join=true
-            shards=3 heartbeat=41ms election-timeout=4100ms..4300ms detector=phi detector.link=tcp
+            shards=3 heartbeat=41ms election-timeout=4100ms..4300ms
+            detector=any(leader-check+phi+rtt) detector.link=tcp
             detector.link-unshare=false check.interval=43ms check.timeout=4700ms check.retries=53
             phi.threshold=13 phi.pause=5900ms rtt.losses=61 election=back-off election.initial=67ms
             election.back-off=71ms election.max=7300ms election.duration=79ms promise=830ms lease=89
@@ -35,14 +36,15 @@ class EverySettingTest {
             transport.tcp.port-offset=1003 transport.tcp.listen=a transport.tcp.max-clients=107
             transport.tcp.connect=a:1 transport.client=tcp security=required
             security.clients=accepted security.key=x security.keys=x threading=thread-per-node
-            idle=yield window=8192 window-bytes=109KiB max-uncommitted=11300 max-command=127KiB
+            idle=yield
+            member.window=8192 window-bytes=109KiB max-uncommitted=11300 max-command=127KiB
             max-reply=131KiB max-state=37MiB breaker.in-flight=137MiB breaker.uncommitted=139MiB
             breaker.backlog=149MiB breaker.total=151MiB breaker.heap=97 writes=redirect
             session.max=15700 session.timeout=163s session.window=1670 session.replies=173KiB
             locks.max-timeout=179s snapshot.entries=181000 snapshot.bytes=191MiB
             snapshot.interval=193s snapshot.keep=19700 hold-entries=5 health.disk=199s
             health.probe=211s health.apply=223s health.loop=227s health.quiet=229s
-            health.stand-after=233 metrics.address=a:1 seed=1 repair=false""");
+            health.stand-after=233 metrics.address=a:1 member.seed=1 repair=false""");
     private static final long TIMEOUT_MAX_NS = 4_300_000_000L;
     private static final String IN_ONE_JVM = "CommitThroughput -p window=1";
     private static final String AS_PROCESSES = "DeployedCommits -p window=1 -p links=loopback";
@@ -58,8 +60,7 @@ class EverySettingTest {
         return names().filter(name -> {
             assertTrue(VALUES.containsKey(name), name + " needs a value in this test");
             try {
-                GivenParameters.requireTaken(List.of(entry),
-                        Map.of(name, List.of(VALUES.get(name))));
+                GivenParameters.requireTaken(List.of(entry), name, List.of(VALUES.get(name)));
                 return true;
             } catch (final BadInputException refusal) {
                 assertTrue(refusal.getMessage().matches(".* cannot be set in .*, because .{20,}"),
@@ -91,7 +92,7 @@ class EverySettingTest {
     @Tag("ci")
     void eachNumberIsInTheNodesOfARig() {
         final BenchmarkCase all = withAll(IN_ONE_JVM);
-        try (ClusterRig rig = ClusterRig.launch(RigConfig.of(all.declaration(), all.params()))) {
+        try (ClusterRig rig = ClusterRig.launch(RigConfig.of(all.params()))) {
             final ObjectGraph node = new ObjectGraph(List.of(rig.members().get(0).node()));
             final Set<Long> numbers = node.instancesOf("Number")
                     .map(number -> ((Number) number).longValue())

@@ -3,7 +3,6 @@ package io.quorate.benchmarks.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.quorate.benchmarks.cli.PlanRunner.ForkProcesses;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

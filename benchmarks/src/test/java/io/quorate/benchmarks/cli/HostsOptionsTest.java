@@ -34,7 +34,6 @@ class HostsOptionsTest {
             run DeployedCommits --hosts a --cluster file     | give only one of them
             run StartUp --hosts a,b,c                        | the requests that set up each host
             run FailoverTime --hosts a,b,c                   | starts no members as processes
-            run DeployedCommits --hosts a --idle-cost        | applies only to DeployedFailover
             compare nodes=3 nodes=5 --hosts a,b,c            | add --benchmark DeployedCommits
             compare nodes=1 nodes=3 --hosts a --benchmark DeployedCommits | each of its 3 members
             """)
@@ -74,7 +73,7 @@ class HostsOptionsTest {
 
     @ParameterizedTest
     @CsvSource({"DeployedCommits -p transport=tcp, TCP", "DeployedCrowd, UDP_BETWEEN_HOSTS",
-        "DeployedCommits -p clientTransport=tcp, UDP_BETWEEN_HOSTS",
+        "DeployedCommits -p transport.client=tcp, UDP_BETWEEN_HOSTS",
         "'DeployedCommits -p transport=tcp,aeron-udp', UDP_WITH_CLIENT"})
     void theNetworkIsCheckedOnlyForWhatIsSent(final String typed, final Traffic traffic) {
         assertEquals(traffic, SshHostLauncher.traffic(cases(typed)));

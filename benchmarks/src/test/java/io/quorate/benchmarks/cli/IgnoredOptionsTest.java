@@ -37,14 +37,8 @@ class IgnoredOptionsTest {
         "2 | history --check DIR/none | ''",
         "2 | history --check DIR/none --ops 5 --out x --faults none --seed 42 --transport tcp"
                 + " | --faults --ops --out --seed --transport",
-        "2 | report DIR --figure phases | --figure",
-        "2 | report DIR --figure phases --pictures DIR | ''",
         "2 | gate --exact --baseline DIR/none | ''",
-        "2 | gate --exact --baseline DIR/none --deployed --links loopback --max-slowdown 5 DIR"
-                + " | --deployed --links --max-slowdown RUN",
-        "2 | gate --deployed --links loopback --baseline DIR/none --max-slowdown 9 DIR"
-                + " | --max-slowdown RUN",
-        "2 | gate --baseline DIR DIR --max-slowdown 9 --update | --update",
+        "2 | gate --exact --baseline DIR/none --deployed --links loopback | --deployed --links",
         "0 | scenario --list leader-lost --show --sim --repeat 2 | --repeat --show --sim SCENARIO",
         "0 | scenario --show leader-lost --seed 1 --network one-rack | --network --seed",
         "2 | scenario leader-lost --cluster DIR/none --seed 1 | --seed",

@@ -21,11 +21,11 @@ class JmhLauncherTest {
     @Test
     void whatWasTypedReachesJmhUntouched() {
         final Options options =
-                JmhLauncher.withFlags(JmhLauncher.parse("Failover", "-p", "heartbeatMs=10,50",
+                JmhLauncher.withFlags(JmhLauncher.parse("Failover", "-p", "nodes=3,5",
                         "-f", "3", "-i", "7", "-jvmArgsAppend", "-Xmx1g"), List.of()).build();
 
         assertEquals(List.of("Failover"), options.getIncludes());
-        assertEquals(List.of("10", "50"), List.copyOf(options.getParameter("heartbeatMs").get()));
+        assertEquals(List.of("3", "5"), List.copyOf(options.getParameter("nodes").get()));
         assertEquals(3, options.getForkCount().get());
         assertEquals(7, options.getMeasurementIterations().get());
         assertEquals(List.of("-Xmx1g"), List.copyOf(options.getJvmArgsAppend().get()));
@@ -82,15 +82,13 @@ class JmhLauncherTest {
 
     @Test
     void plainJmhGetsTheSettingsThatItWouldDropInOneParameter() {
-        final List<String> words = List.of("FailoverTime", "-p", "heartbeatMs=5", "-p",
+        final List<String> words = List.of("FailoverTime", "-p", "round-trip=5ms", "-p",
                 "check.interval=5ms,20ms");
 
-        assertEquals(Map.of("heartbeatMs", List.of("5"), "settings", List.of(
-                "check.interval=5ms detector=leader-check",
-                "check.interval=20ms detector=leader-check")),
-                JmhLauncher.withSettings(
-                        BenchmarkCatalogue.matching(words.subList(0, 1), List.of()),
-                        JmhLauncher.params(words), note -> {}));
+        assertEquals(Map.of("roundTrip", List.of("5ms"),
+                "settings", List.of("check.interval=5ms", "check.interval=20ms")),
+                JmhLauncher.asFields(BenchmarkCatalogue.matching(words.subList(0, 1), List.of()),
+                        JmhLauncher.params(words)));
     }
 
     @Test
@@ -98,7 +96,7 @@ class JmhLauncherTest {
         final String[] words = {"Floor", "-p", "windw=1", "-p", "window=0,1"};
         final List<String> notes = new ArrayList<>();
 
-        assertFalse(JmhLauncher.review(Planned.asTyped(words),
+        assertFalse(JmhLauncher.review(Planned.asTyped(words), JmhLauncher.parse(words),
                 JmhLauncher.params(List.of(words)), notes::add));
         assertEquals(List.of(
                 "some cases will fail: window=0 is not valid for Floor.floor: it must be 1 or more",

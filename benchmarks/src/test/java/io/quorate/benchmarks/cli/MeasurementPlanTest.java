@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.time.Duration;
 import java.util.List;
-import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.openjdk.jmh.runner.options.Options;
 
@@ -36,9 +35,9 @@ class MeasurementPlanTest {
         for (final MeasurementPlan.Turn turn : turns("FloorBenchmark|CommitThroughput -f 3")) {
             final Options fork = turn.of().ofOneFork();
 
-            assertEquals(Set.of(turn.of().benchmark()),
+            assertEquals(List.of(turn.of().benchmark()),
                     BenchmarkCatalogue.matching(fork.getIncludes(), fork.getExcludes()));
-            turn.of().params().forEach((name, value) ->
+            turn.of().paramsOfJmh().forEach((name, value) ->
                     assertEquals(List.of(value), List.copyOf(fork.getParameter(name).get())));
             assertEquals(1, fork.getForkCount().get());
         }

@@ -3,12 +3,7 @@ package io.quorate.benchmarks.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.quorate.results.run.Spellings;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -16,45 +11,45 @@ import org.openjdk.jmh.runner.options.Options;
 
 class ParameterEffectsTest {
     @ParameterizedTest
-    @CsvSource({"checkIntervalMs, leader-check", "phiThreshold nodes, phi",
-        "rttLosses checkRetries, any(leader-check+rtt)", "checkIntervalMs detector,", "nodes,",
-        "rttLosses checkIntervalMs, rtt", "phiThreshold checkTimeoutMs, any(leader-check+phi)"})
+    @CsvSource({"check.interval=5ms, leader-check", "phi.threshold=4 nodes=3, phi",
+        "rtt.losses=2 check.retries=2, any(leader-check+rtt)", "nodes=3, election-timeout",
+        "check.interval=5ms detector=phi, phi", "rtt.losses=2 check.interval=5ms, rtt",
+        "phi.threshold=4 check.timeout=9ms, any(leader-check+phi)",
+        "phi.threshold=4 check.interval=off, phi"})
     void aDetectorsParameterSelectsItUnlessOneIsNamed(final String given, final String detector) {
-        assertEquals(Optional.ofNullable(detector),
-                PlanResolver.impliedDetector(Stream.of(given.split(" ", -1)).map(Spellings::name)
-                        .collect(Collectors.toSet())));
+        assertEquals(List.of(detector), Planned.by("run failover " + given).setting("detector"));
     }
 
     @ParameterizedTest
     @CsvSource(delimiter = ';', value = {
-        "FailoverTime -p detector=phi -p checkRetries=2; checkRetries has no effect in"
+        "FailoverTime -p detector=phi -p check.retries=2; check.retries has no effect in"
                 + " FailoverTime.failover with detector=phi",
-        "FailoverTime|CommitThroughput -p window=1; window has no effect in"
-                + " FailoverTime.failover, which has no such parameter",
+        "FailoverTime|CommitThroughput -p window=1; ''",
         "CommitThroughput -p storage=memory -p dir=x; dir has no effect in"
                 + " CommitThroughput.commit with storage=memory",
-        "FailoverTime -p detector=rtt -p checkIntervalMs=5; ''",
-        "Election -p cause=cold-start -p detector=phi -p evidence=connection; detector, evidence"
+        "FailoverTime -p detector=rtt -p check.interval=5ms; ''",
+        "ElectionL -p cause=cold-start -p detector=phi -p detector.link=tcp; detector,"
+                + " detector.link"
                 + " have no effect in ElectionLatency.elect with cause=cold-start",
-        "FailoverTime -p evidence=connection -p detector=phi; detector has no effect in"
+        "FailoverTime -p detector.link=tcp -p detector=phi; detector has no effect in"
                 + " FailoverTime.failover after a crash, which detector.link=tcp reports at once",
-        "FailoverTime -p evidence=connection -p detector=phi -p fault=pause; evidence has no effect"
-                + " in FailoverTime.failover with fault=pause",
+        "FailoverTime -p detector.link=tcp -p detector=phi -p fault=pause; detector.link has no"
+                + " effect in FailoverTime.failover with fault=pause",
         "CommitThroughput -p idle=spin; idle has no effect in CommitThroughput.commit with"
                 + " threading=inline",
-        "Election -p election.max=1s; election.max has no effect in ElectionLatency.elect with"
+        "ElectionL -p election.max=1s; election.max has no effect in ElectionLatency.elect with"
                 + " election=ranked",
         "DeployedFailover -p detector=phi -p fault=pause; ''",
         "DeployedCommits -p detector=phi; ''",
         "DeployedFailover -p heartbeat=5ms; heartbeat has no effect in DeployedFailover.failover"
                 + " after a crash, which detector.link=tcp reports at once",
-        "CommitThroughput -p nodes=1 -p roundTripMs=5; roundTripMs has no effect in"
+        "CommitThroughput -p nodes=1 -p round-trip=5ms; round-trip has no effect in"
                 + " CommitThroughput.commit with nodes=1",
         "DeployedCommits -p nodes=1 -p links=loopback; ''",
         "DeployedCommits -p nodes=1 -p network=one-rack; " + PlannedNetwork.LABORATORY,
         "CatchUp -p behind=5000; behind has no effect in CatchUp.baseline, whose timed part does"
                 + " not depend on that",
-        "FailoverTime -p detector=any(phi+leader-check) -p checkRetries=2; ''"})
+        "FailoverTime -p detector=any(phi+leader-check) -p check.retries=2; ''"})
     void aParameterWithoutEffectIsNamedWithTheReason(final String typed, final String note) {
         final String[] words = typed.split(" ", -1);
 
@@ -65,37 +60,20 @@ class ParameterEffectsTest {
 
     @Test
     void aComparedCheckIntervalReachesFailoversAndCommitsAndTheOtherSideHasNoChecks() {
-        final Planned plan = Planned.by("compare checkIntervalMs=20 nodes=3 --seed 7");
+        final Planned plan = Planned.by("compare check.interval=20ms nodes=3 --seed 7");
 
-        assertEquals(List.of("leader-check", "leader-check", "election-timeout", ""),
+        assertEquals(List.of("leader-check", "leader-check", "election-timeout",
+                "election-timeout"),
                 plan.setting("detector"));
         assertEquals(List.of("20ms", "20ms"), plan.setting("check.interval").subList(0, 2));
         assertEquals(List.of("7", "7", "7", "7"), plan.parameter("seed"));
-        assertEquals(List.of("checkIntervalMs-20: running with detector=leader-check, which"
-                + " reads check.interval"), plan.notes());
     }
 
     @Test
     void everyKeyOfEveryPresetOfAClusterReachesAFailover() {
         for (final String name : ParameterPreset.NAMES) {
-            final Map<String, List<String>> params = ParameterPreset.of(name).params();
-            final List<BenchmarkCase> cases =
-                    new JmhStage(name, "FailoverTime", params, 1, 0, 1, 1).cases();
-
-            BenchmarkCatalogue.check(cases);
-            assertEquals(List.of(), ParameterEffects.notes(cases, params), name);
+            assertEquals(List.of(), Planned.by("run failover --config " + name).notes(), name);
         }
-    }
-
-    @Test
-    void aRoundTripThatFailoversCannotBearStillReachesTheCommits() {
-        final List<BenchmarkCase> cases =
-                Planned.by("run FailoverTime|CommitLatency -p roundTripMs=1,50").cases();
-
-        assertEquals(List.of("CommitLatency.commit 1", "CommitLatency.commit 50",
-                "FailoverTime.failover 0"), cases.stream().map(each -> each.title() + " "
-                        + String.join(",", each.ofOneFork().getParameter("roundTripMs").get()))
-                        .toList());
     }
 
     @ParameterizedTest

@@ -50,30 +50,30 @@ class ParameterPresetTest {
     @Test
     void aFileSetsTheSameKeysAsTypedParameters() throws IOException {
         final Path file = Files.writeString(temp.resolve("my own.toml"),
-                "heartbeatMs = 10   # often\nstorage = \"mapped\"\nwindow = [1.0, 64]\n");
+                "heartbeat = '10ms'   # often\nstorage = \"mapped\"\nwindow = [1.0, 64]\n");
 
         final ParameterPreset preset = ParameterPreset.of(file.toString());
 
         assertEquals("my-own", preset.name());
-        assertEquals(List.of("10"), preset.params().get("heartbeatMs"));
+        assertEquals(List.of("10ms"), preset.params().get("heartbeat"));
         assertEquals(List.of("mapped"), preset.params().get("storage"));
         assertEquals(List.of("1", "64"), preset.params().get("window"));
     }
 
     @Test
     void aListOfKeysAndValuesIsAConfigurationToo() {
-        final ParameterPreset preset = ParameterPreset.of("heartbeatMs=10,nodes=5");
+        final ParameterPreset preset = ParameterPreset.of("heartbeat=10ms,nodes=5");
 
-        assertEquals("heartbeatMs-10-nodes-5", preset.name());
+        assertEquals("heartbeat-10ms-nodes-5", preset.name());
         assertEquals(List.of("5"), preset.params().get("nodes"));
     }
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '"', value = {
         "raft-fats         | did you mean raft-fast?",
-        "hartbeatMs=10     | there is no key hartbeatMs; did you mean heartbeatMs?",
-        "heartbeatMs=      | 'heartbeatMs=' in heartbeatMs= is not key=value",
-        "no-such-file.toml | cannot read the configuration no-such-file.toml",
+        "heartbeatMs=10    | there is no key heartbeatMs; did you mean heartbeat?",
+        "heartbeat=        | 'heartbeat=' is not KEY=VALUES",
+        "no-such-file.toml | no-such-file.toml does not exist",
     })
     void whatIsNotUnderstoodIsNamedWithTheNearestKnownWord(final String word, final String why) {
         final String said =
@@ -83,10 +83,10 @@ class ParameterPresetTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', value = {
-        "nodes = 3 nodes         | f is not valid TOML: line 1",
+        "nodes = 3 nodes         | f, line 1: invalid TOML",
         "electionTimeoutM = 150  | did you mean election-timeout?",
-        "nodes = { a = 1 }       | f: there is no key nodes.a",
-        "nodes = []              | f: nodes must be a value or a list of values",
+        "nodes = { a = 1 }       | f, line 1: there is no key nodes.a",
+        "nodes = []              | f, line 1: nodes must be a value or a list of values",
     })
     void aFileIsReadStrictly(final String text, final String why) {
         final String said = assertThrows(BadInputException.class,

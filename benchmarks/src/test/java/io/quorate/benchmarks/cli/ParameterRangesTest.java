@@ -4,8 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -22,14 +20,13 @@ class ParameterRangesTest {
     }
 
     @Test
-    void everyParameterButSeedAndClusterRefusesMinusOne() {
+    void everyParameterInForceButSeedAndClusterRefusesMinusOne() {
         for (final BenchmarkCase each : Planned.asTyped("-e", "RemoteReads", "-p", "cluster=any")) {
             for (final String key : each.params().keySet()) {
-                final SortedMap<String, String> params = new TreeMap<>(each.params());
-                params.put(key, "-1");
-
+                final BenchmarkCase wrong = key.equals("check.interval")
+                        ? each.with("detector", "leader-check") : each;
                 assertEquals(!key.matches("seed|cluster"),
-                        BenchmarkCatalogue.whyNot(each.with(params)).isPresent(),
+                        BenchmarkCatalogue.whyNot(wrong.with(key, "-1")).isPresent(),
                         each.title() + " " + key);
             }
         }
@@ -48,7 +45,7 @@ class ParameterRangesTest {
         "ShardsFailover -p shards=4; a multiple of 3",
         "StartUp -p archive=false; archive must be on or off",
         "CommitThroughput -p client=network -p window=2048; it must be 1 to 1024",
-        "CommitThroughput -p roundTripMs=1000; plus roundTripMs=1000",
+        "CommitThroughput -p round-trip=1s; plus round-trip=1000ms",
         "FailoverTime -p rate=300000; it must be 1 to 100000",
         "Producers -p window=4; producers=8 is not valid for",
         "ReadBenchmark -p nodes=1; 2 or more for member=follower",

@@ -37,13 +37,12 @@ class PlanResolverTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = ';', value = {
-        "FailoverTime -p heartbeatMs=5; FailoverTime -p heartbeat=5000us",
-        "FailoverTime -p evidence=connection; FailoverTime -p detector.link=tcp",
-        "FailoverTime -p settings=heartbeat=5ms; FailoverTime -p member.heartbeat=5ms",
-        "Restart -p links=loopback -p electionTimeoutMaxMs=2000;"
-                + " Restart -p links=loopback -p election-timeout=500ms..2s",
-        "Election --config raft-fast -p election-timeout=1s..2s;"
-                + " Election -p electionTimeoutMinMs=1000 -p electionTimeoutMaxMs=2000"})
+        "FailoverTime heartbeat=5ms; failover -p heartbeat=5000us",
+        "failover check.interval=0; failover check.interval=off check.timeout=5ms",
+        "failover heartbeat=20ms election-timeout=5..10heartbeats;"
+                + " failover heartbeat=20ms election-timeout=100ms..200ms",
+        "election --config raft-fast election-timeout=1s..2s;"
+                + " election heartbeat=10ms election-timeout=1000ms..2000ms"})
     void twoSpellingsPlanAndRecordTheSameCase(final String one, final String other) {
         assertEquals(Planned.by("run " + one).cases().get(0).id(),
                 Planned.by("run " + other).cases().get(0).id());
@@ -52,7 +51,7 @@ class PlanResolverTest {
     @Test
     void theEndsOfEachTimeoutStayTogether() {
         assertEquals(List.of("50ms..100ms", "200ms..400ms"),
-                Planned.by("run Election -p election-timeout=50ms..100ms,200ms..400ms")
+                Planned.by("run election heartbeat=5ms election-timeout=50ms..100ms,200ms..400ms")
                         .setting("election-timeout"));
     }
 
@@ -70,9 +69,7 @@ class PlanResolverTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = ';', value = {
-        "run DeployedCommits -p links=loopback -p clients=5 -p security=required; have no keys",
-        "compare heartbeatMs=5,heartbeat=7ms heartbeat=9ms; are the same setting",
-        "compare heartbeat=5ms,settings=heartbeat=7ms heartbeat=9ms; are the same setting"})
+        "run DeployedCommits -p links=loopback -p clients=5 -p security=required; have no keys"})
     void whatWouldNotBeMeasuredAsTypedIsRefused(final String typed, final String reason) {
         final String said = assertThrows(RuntimeException.class, () -> Planned.by(typed))
                 .getMessage();
@@ -85,17 +82,14 @@ class PlanResolverTest {
 
         assertEquals(List.of("8"), plan.parameter("window"));
         assertEquals(List.of("32"), plan.setting("window"));
-        assertEquals("member.window=32", plan.cases().get(0).paramsOfJmh().get("settings"));
+        assertTrue(plan.cases().get(0).paramsOfJmh().get("settings").contains("member.window=32"));
     }
 
-    @ParameterizedTest
-    @CsvSource(delimiter = ';', value = {
-        "run FailoverTime -p heartbeatMs=10,50; 150ms..300ms",
-        "run FailoverTime -p heartbeat=10ms,25ms; 50ms..100ms",
-        "run Restart -p links=loopback -p heartbeat=10ms,1s; 3s..6s",
-        "compare heartbeat=10ms heartbeat=100ms --benchmark Election; 300ms..600ms"})
-    void allHeartbeatsGetOneTimeoutThatFitsTheLongest(final String typed, final String timeout) {
-        assertEquals(List.of(timeout, timeout), Planned.by(typed).setting("election-timeout"));
+    @Test
+    void aTimeoutIsNeverRaisedToFitAHeartbeat() {
+        assertEquals(List.of("500ms..1s", "500ms..1s"),
+                Planned.by("run failover heartbeat=10ms,400ms").setting("election-timeout"));
+        assertThrows(BadInputException.class, () -> Planned.by("run failover heartbeat=10ms,1s"));
     }
 
     @ParameterizedTest
@@ -115,18 +109,21 @@ class PlanResolverTest {
         "run FailoverTime -p heartbeat=10; heartbeat = 10 ",
         "run FailoverTime -p hartbeat=10ms; did you mean heartbeat?",
         "run FailoverTime -p window=8; did you mean member.window?",
-        "run FailoverTime -p settings=heartbeat=5ms -p heartbeat=6ms; are the same setting",
-        "run DeployedCommits -p driver=auto -p transport.aeron.threading=shared; the same setting",
-        "run FailoverTime -p heartbeat=5ms -p heartbeatMs=6; are the same setting",
+        "run failover heartbeat=5ms -p heartbeat=6ms; heartbeat is given twice",
+        "run failover election-timeout=150-300ms; write 150ms..300ms",
+        "run failover members=5; their number is nodes",
+        "run failover members=simulated; cannot be measured with members=simulated",
+        "run failover --heartbeat 10ms; write -p heartbeat=VALUE",
+        "run failover x=hartbeat; x and lines name hartbeat",
+        "run FailoverTme; did you mean FailoverTime?",
         "run FailoverTime -p heartbeat=50ms -p election-timeout=40ms..80ms; must be shorter",
         "run FailoverTime -p detector=no.such.Detector; is not on the class path",
-        "run FailoverTime -p settings=hartbeat=5ms; did you mean heartbeat?",
         "run FailoverTime -p max-command=16B; at most max-command",
         "run Restart -p links=loopback -p transport.aeron.mtu=100B; must be a multiple of 32B",
         "run Crc -p heartbeat=5ms; no selected benchmark has a parameter heartbeat",
         "compare heartbeat=5ms heartbeat=9ms --benchmark Crc; has a parameter heartbeat",
         "compare security=off security=required; only members that are processes",
-        "compare heartbeat=5ms heartbeat=9ms -p heartbeatMs=7; would replace",
+        "compare heartbeat=5ms heartbeat=9ms -p heartbeat=7ms; would replace",
         "compare storage=memory,durability=memory nodes=5 --benchmark DeployedCommits"
                 + " -p links=loopback; a process needs a directory",
         "compare jvm= jvm=UseZGC; is not a JVM flag"})
@@ -150,7 +147,7 @@ class PlanResolverTest {
 
         assertEquals(List.of("pause", "", "pause", ""), plan.parameter("fault"));
         assertEquals(List.of("50ms", "50ms", "10ms", "10ms"), plan.setting("heartbeat"));
-        assertEquals(List.of("30ms", "", "10s", "10s"), plan.setting("check.timeout"));
+        assertEquals(List.of("", "", "10s", "10s"), plan.setting("check.timeout"));
         assertEquals(List.of("", "", "64", "64"), plan.setting("window"));
         assertEquals(List.of("tcp"),
                 Planned.by("run FailoverTime --config " + tuned).setting("detector.link"));
@@ -177,8 +174,8 @@ class PlanResolverTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"run Election -p detector=phi,any(phi,rtt)",
-        "compare detector=phi detector=any(phi,rtt),nodes=5 --benchmark Election"})
+    @ValueSource(strings = {"run election -p detector=phi,any(phi,rtt)",
+        "compare detector=phi detector=any(phi,rtt),nodes=5 --benchmark election"})
     void theCommaInsideACombinedDetectorSeparatesNothing(final String typed) {
         assertEquals(List.of("phi", "any(phi+rtt)"), Planned.by(typed).setting("detector"));
     }

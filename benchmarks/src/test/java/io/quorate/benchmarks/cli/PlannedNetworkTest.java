@@ -3,6 +3,7 @@ package io.quorate.benchmarks.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -42,7 +43,7 @@ class PlannedNetworkTest {
     @ParameterizedTest
     @ValueSource(strings = {"CommitThroughput", "Producers", "ShardsBenchmark"})
     void overANetworkACallCompletesOneWindow(final String benchmark) {
-        assertEquals(Set.of(8, 1024), side(benchmark, "-p", "roundTripMs=70", "-p",
+        assertEquals(Set.of(8, 1024), side(benchmark, "-p", "round-trip=70ms", "-p",
                 "window=8,4096").cases().stream()
                 .map(each -> each.ofOneFork().getOperationsPerInvocation().get())
                 .collect(Collectors.toSet()));
@@ -50,21 +51,25 @@ class PlannedNetworkTest {
 
     @Test
     void anotherBuildIsToldOfTheWindowOnlyOverANetwork() {
-        assertEquals(List.of("-opi", "8"), JmhProcess.perCallArguments(distant("Producers")));
-        assertEquals(List.of(), JmhProcess.perCallArguments(side("Producers").cases().get(0)));
+        final Path result = Path.of("00.json");
+
+        assertTrue(String.join(" ", JmhProcess.arguments(distant("Producers"), List.of(), result))
+                .contains(" -opi 8 "));
+        assertFalse(JmhProcess.arguments(side("Producers").cases().get(0), List.of(), result)
+                .contains("-opi"));
     }
 
     private static BenchmarkCase distant(final String benchmark) {
-        return side(benchmark, "-p", "roundTripMs=5", "-p", "window=8").cases().get(0);
+        return side(benchmark, "-p", "round-trip=5ms", "-p", "window=8").cases().get(0);
     }
 
     @Test
     void aNetworkSelectsLoopbackForAllProcessesOfARun() {
         assertEquals(List.of("loopback", "loopback"),
-                Planned.by("run Restart -p roundTripMs=0,5").parameter("links"));
+                Planned.by("run Restart -p round-trip=0,5ms").parameter("links"));
         assertFalse(PlannedNetwork.needsLoopback(Planned.asTyped("Restart")));
         assertFalse(PlannedNetwork.needsLoopback(
-                Planned.asTyped("StartUp|CommitLatency", "-p", "roundTripMs=5")));
+                Planned.asTyped("StartUp|CommitLatency", "-p", "round-trip=5ms")));
     }
 
     @Test

@@ -107,16 +107,17 @@ class PublishCommandTest {
     @Tag("ci")
     @ParameterizedTest
     @CsvSource(delimiter = ';', value = {
-        "500;   Aeron Cluster | 1000 (1000 to 1000) | 5.4 (4.2 to 7.1) times as fast | etcd",
+        "500;   Aeron Cluster | 1000 (1000 to 1000) | 5.45 (4.19 to 7.09) times as fast | etcd",
         "5000;  etcd | 5000 (5000 to 5000) | not clearly different | Aeron Cluster",
-        "21800; etcd | 21.8k (21.8k to 21.8k) | 4.0 (3.1 to 5.2) times as slow | Aeron Cluster",
+        "21800; etcd | 21.8k (21.8k to 21.8k) | 4.00 (3.07 to 5.21) times as slow"
+                + " | Aeron Cluster",
     })
     void aRowHasTheBestOtherSystemOfTheLeastFavourableRunAndShowsALossLikeAWin(final int ofEtcd,
             final String theirs, @TempDir final Path results) throws IOException {
         final PageFigures page = summary(run(results, 100, 100), run(results, 1000, ofEtcd),
                 run(results, 200, 200));
 
-        assertEquals(List.of(" | 5400 (4200 to 7100) | " + theirs + " |"),
+        assertEquals(List.of(" | 5450 (4190 to 7090) | " + theirs + " |"),
                 page.fill(BEGIN + END).lines().filter(line -> line.startsWith("| [commits"))
                         .map(line -> line.replaceFirst(".*?\\]\\(.*?\\)", "")).toList());
     }
@@ -128,7 +129,7 @@ class PublishCommandTest {
         final String table = summary(run(results, 100, 100))
                 .fill(BEGIN.replace("summary", "run 0") + END);
 
-        assertTrue(table.contains(": |\n| Quorate | 5400 (4200 to 7100) | 1 | - | 12 |"), table);
+        assertTrue(table.contains(": |\n| Quorate | 5450 (4190 to 7090) | 1 | - | 12 |"), table);
     }
 
     private static PageFigures summary(final RecordedRun... runs) {

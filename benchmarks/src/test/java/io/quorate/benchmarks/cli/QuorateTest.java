@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class QuorateTest {
     private static final List<String> FOR_USERS = List.of("quick", "tune", "run", "compare",
-            "report", "node", "client", "list", "experiment", "peers", "scenario", "doctor",
+            "report", "node", "client", "list", "peers", "scenario", "sim", "doctor",
             "init", "keygen", "backup", "recover");
 
     private final StringWriter out = new StringWriter();
@@ -58,8 +58,7 @@ class QuorateTest {
 
         final List<String> listed = listedVerbs();
         assertEquals(FOR_USERS, listed.subList(0, FOR_USERS.size()));
-        assertEquals(List.of("sim", "history", "endure", "gate", "publish", "paper", "detectors",
-                "selftest", "sweep", "status", "members"),
+        assertEquals(List.of("history", "endure", "gate", "publish", "status", "members"),
                 listed.subList(FOR_USERS.size(), listed.size()));
         new Quorate(new PrintWriter(out), new PrintWriter(err)).commands(any -> true)
                 .getSubcommands().keySet().forEach(verb -> assertTrue(listed.contains(verb), verb));
@@ -74,7 +73,7 @@ class QuorateTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"sweep", "gate", "publish", "scenario",
+    @ValueSource(strings = {"gate", "publish", "scenario",
         "endure"})
     void everyVerbOfTheSuiteExplainsItself(final String verb) {
         everyVerbExplainsItself(verb);
@@ -91,26 +90,25 @@ class QuorateTest {
     @Tag("ci")
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', value = {
-        "run NoSuchThing               | no benchmark's name matches NoSuchThing; \"quorate list\"",
+        "run NoSuchThing               | no benchmark's name matches NoSuchThing; did you mean",
         "run Floor -p windows=1        | no selected benchmark has a parameter windows; their",
         "run Commit -p storage=memory  | durability = page-cache is not possible with",
         "run Failover -p nodes=2       | nodes=2 has no majority once a member is down: use 3 or",
         "run Floor -rff x.json         | -rf and -rff cannot be used, because JMH's JSON is saved",
         "run --name a/b Floor          | --name a/b is not a valid folder name: use letters, digi",
-        "run RemoteCommits             | RemoteCommits needs a cluster that is already running; n",
+        "run RemoteCommits             | RemoteCommits does not fit this command: only RemoteComm",
         "run Floor --cluster no-such    | no-such does not exist; check the path",
         "scenario leader-lost --injector x | --injector needs --cluster FILE; members that the",
         "run Floor -wi                 | JMH does not understand the arguments: ",
-        "list NoSuchThing              | no benchmark's name matches NoSuchThing; \"quorate list\"",
-        "compare only-one              | positional parameter at index 0..* (A B) requires at lea",
+        "list NoSuchThing              | no benchmark's name matches NoSuchThing; did you mean",
+        "compare only-one              | there is nothing to compare only-one with; name a second",
         "compare no-a no-b             | no-a is not a preset, a .toml or .properties file, or a",
         "compare raft-default .        | cannot compare recorded runs with configurations: raft-d",
         "compare . .                   | . is not a run folder: it has no run.json; name a folder",
         "compare wan wan --budget soon | 'soon' is not a duration, as it must be a whole number",
-        "compare wan wan --ab-forks 1  | --ab-forks must be 2 or more",
+        "compare wan wan --ab-forks 1  | compare needs 2 or more forks",
         "compare wan nodes=2           | nodes=2 has no majority once a member is down: use 3 ",
-        "sweep hearbeat=5 timeout=50   | there is no key hearbeat to sweep; did you mean heartb",
-        "gate                          | gate needs --exact, --deployed, or --baseline RUN and a",
+        "gate                          | gate needs --exact",
         "publish no-such-run           | no-such-run is not a run folder: it has no run.json; na",
         "run Failover --config wam     | wam is not a preset, a .toml or .properties file, or a",
         "node no-such.properties       | no-such.properties does not exist; check the path",
@@ -127,14 +125,13 @@ class QuorateTest {
         "endure --minutes 0            | --minutes must be 1 or more, not 0",
         "endure --storage memory       | --storage must be chronicle or mapped, not 'memory'",
         "endure --directory .          | --directory . is not empty; name an empty or new direc",
-        "No.*Thing                     | no benchmark's name matches No.*Thing; \"quorate list\"",
+        "No.*Thing                     | no benchmark's name matches No.*Thing; did you mean",
         "comprae a b                   | comprae is not a verb or a benchmark; did you mean compa",
         "FailovrTime                   | FailovrTime is not a verb or a benchmark; did you mean F",
-        "tune hearbeat=5               | there is no key hearbeat to sweep; did you mean heartb",
         "run CommitLatency -p rate=ten | rate=ten is not a whole number, or is too large; use only",
         "run Floor -f 0                | -f 0 cannot be recorded, because only forks write laten",
         "run FailoverTime -prof async  | -prof async cannot be used with io.quorate.benchmarks.F",
-        "compare wan wan --benchmark X | no benchmark's name matches X; \"quorate list\"",
+        "compare wan wan --benchmark X | no benchmark's name matches X; did you mean",
     })
     void badInputIsOneSentenceAndExitCodeTwo(final String typed, final String sentence) {
         assertEquals(2, run(typed));
@@ -144,12 +141,13 @@ class QuorateTest {
     }
 
     @Test
-    void listNamesEveryBenchmarkWithItsQuestionAndParameters() {
+    void listFitsOnAScreenAndDescribesABenchmarkThatIsNamed() {
         assertEquals(0, run("list"));
+        assertTrue(out.toString().startsWith("ElectionLatency "), out.toString());
+        assertTrue(out.toString().lines().count() <= 24, out.toString());
 
-        assertTrue(out.toString().contains("FailoverTimeBenchmark"), out.toString());
-        assertTrue(out.toString().contains("How long are writes impossible"), out.toString());
-        assertTrue(out.toString().contains("-p durability=page-cache"), out.toString());
+        assertEquals(0, run("list FailoverTime"));
+        assertTrue(out.toString().contains(" durability=page-cache"), out.toString());
     }
 
     private int run(final String typed) {

@@ -21,7 +21,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
@@ -121,7 +120,7 @@ class RecordedForksTest {
         assertTrue(out.toString().lines().filter(line -> !line.contains(home.toString()))
                 .allMatch(line -> line.length() <= 100), out.toString());
         assertTrue(Files.readString(runs().get(0).resolve("report.html"))
-                .contains("Effect of bytes"));
+                .contains("<svg"));
         assertTrue(Files.readString(runs().get(0).resolve("jmh.log")).contains("# JMH version"));
     }
 
@@ -164,8 +163,8 @@ class RecordedForksTest {
 
     @Test
     void aRunKeepsTheMachineBetweenItsForks() {
-        final MeasurementPlan plan = MeasurementPlan.of("run", List.of("run"),
-                List.of(new JmhStage("crc", "CrcBenchmark.checksum", Map.of(), 1, 0, 1, 0.01)));
+        final MeasurementPlan plan = MeasurementPlan.of(List.of("run"),
+                new MeasurementPlan.Side("run", Planned.asTyped("Crc"), new JmhFork()));
         try (PlanRunner waiting = PlanRunner.open(plan, false)) {
             assertTrue(waiting.forksLeft() > 0);
             assertEquals(ExitCode.FAILED, run("-f", "1"));

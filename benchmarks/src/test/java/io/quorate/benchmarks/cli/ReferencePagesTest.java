@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.quorate.benchmarks.input.JmhParamsConverter;
 import io.quorate.benchmarks.input.MemberSettings;
 import io.quorate.benchmarks.input.ParameterLabels;
 import io.quorate.internal.node.config.Setting;
@@ -97,8 +98,8 @@ class ReferencePagesTest {
                         BenchmarkCatalogue.paramNames().stream()
                                 .filter(name -> MemberSettings.keyOf(name).isEmpty())
                                 .map(name -> parameterRow(name, meanings.get(name)))),
-                "presets", names -> table("Preset | Heartbeat (ms) | Shortest timeout (ms)"
-                        + " | Longest timeout (ms) | What it stands for",
+                "presets", names ->
+                        table("Preset | Heartbeat | Election timeout | What it stands for",
                         names.stream().map(ReferencePagesTest::presetRow))));
     }
 
@@ -111,7 +112,8 @@ class ReferencePagesTest {
         try (Stream<Path> files = Files.walk(Path.of("src/main/java"))) {
             for (final Path file : files.filter(Files::isRegularFile).sorted(Comparator
                     .comparingInt(Path::getNameCount).thenComparing(Path::toString)).toList()) {
-                comments(file, "@Param\\([^;]*\\s(\\w+);").forEach(meanings::putIfAbsent);
+                comments(file, "@Param\\([^;]*\\s(\\w+);").forEach((field, text) -> meanings
+                        .putIfAbsent(JmhParamsConverter.nameOf("", field), text));
             }
         }
         return meanings;
@@ -130,9 +132,8 @@ class ReferencePagesTest {
     private static List<String> presetRow(final String name) {
         try {
             final String file = Files.readString(PRESETS.resolve(name + ".toml"));
-            return List.of(code(name), found("heartbeatMs = (.*)", file),
-                    found("electionTimeoutMinMs = (.*)", file),
-                    found("electionTimeoutMaxMs = (.*)", file), found("(?m)^# (.*)", file));
+            return List.of(code(name), found("heartbeat = \"(.*)\"", file),
+                    found("election-timeout = \"(.*)\"", file), found("(?m)^# (.*)", file));
         } catch (final IOException e) {
             throw new UncheckedIOException(e);
         }

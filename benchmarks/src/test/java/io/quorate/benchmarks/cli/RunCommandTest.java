@@ -23,13 +23,12 @@ class RunCommandTest {
         final CommandLine commands = new Quorate(out, out).commands("run"::equals);
         commands.usage(out);
         commands.getSubcommands().get("run").usage(out);
-        final List<String> examples = Pattern.compile("quorate run (\\w+( -p [\\w.-]+=[\\w,.-]+)+)")
+        final List<String> examples = Pattern.compile("quorate run (\\w+( [\\w.-]+=[\\w,.-]+)+)")
                 .matcher(pages.toString()).results().map(found -> found.group(1)).toList();
 
         assertTrue(examples.size() >= 2, examples.toString());
         for (final String example : examples) {
-            assertFalse(Planned.by("run " + example.replaceFirst(" -p links=\\S+", "")
-                    + " -p links=loopback").cases().isEmpty());
+            assertFalse(Planned.by("run " + example).cases().isEmpty());
         }
     }
 }

@@ -29,11 +29,11 @@ class SavedFilesTest {
         final Path scenario = Files.writeString(folder.resolve("leader-lost.TOML"),
                 ScenarioFinder.text("leader-lost").replace("\n", end));
         final Path preset = Files.writeString(folder.resolve("MINE.TOML"),
-                String.join(end, "# mine", "nodes = 5", "heartbeatMs = 10"));
+                String.join(end, "# mine", "nodes = 5", "heartbeat = '10ms'"));
 
         assertEquals(ScenarioFinder.of("leader-lost"), ScenarioFinder.of(scenario.toString()));
         assertEquals(
-                new ParameterPreset("MINE", ParameterPreset.of("nodes=5,heartbeatMs=10").params()),
+                new ParameterPreset("MINE", ParameterPreset.of("nodes=5,heartbeat=10ms").params()),
                 ParameterPreset.of(preset.toString()));
     }
 

@@ -83,7 +83,7 @@ class SecondJmhTest {
     @Test
     @Tag("ci")
     void aComparisonSaysWhatIsWrongAndLeavesNoFolder() throws Exception {
-        assertRefused("compare", "heartbeatMs=10", "heartbeatMs=20", "--ab-forks", "2",
+        assertRefused("compare", "heartbeat=10ms", "heartbeat=20ms", "--ab-forks", "2",
                 "--trials", "1");
     }
 
@@ -97,7 +97,7 @@ class SecondJmhTest {
     @Tag("ci")
     void aRunThatIsStillUnderWayIsNotTakenOverByResume() {
         final Path running = RunFolder.create(RunRecorder.results(), new RunPlan("run",
-                List.of("run", "--name", "run", "Crc"), new TreeMap<>(), 0, List.of()),
+                List.of("run", "Crc"), new TreeMap<>(), 0, List.of()),
                 Environment.capture(home)).path();
 
         assertEquals(ExitCode.FAILED, new Quorate(new PrintWriter(new StringWriter()),
@@ -118,8 +118,6 @@ class SecondJmhTest {
                 RunRecorder.resumeHint(List.of("compare", "A", "B")));
         assertEquals("; resume it with: ./quorate run 'Floor|Commit' -f 3 --resume",
                 RunRecorder.resumeHint(List.of("run", "Floor|Commit", "-f", "3")));
-        assertTrue(RunRecorder.resumeHint(List.of("sweep", "timeout=50"))
-                .contains("resumes after"));
-        assertEquals("", RunRecorder.resumeHint(List.of("paper", "raft-16a")));
+        assertEquals("", RunRecorder.resumeHint(List.of("tune")));
     }
 }

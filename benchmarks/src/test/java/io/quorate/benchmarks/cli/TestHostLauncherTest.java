@@ -9,9 +9,9 @@ import io.quorate.benchmarks.process.ChildProcess;
 import io.quorate.benchmarks.process.SshTestHosts;
 import io.quorate.benchmarks.process.TestHosts;
 import io.quorate.results.Links;
-import io.quorate.results.TextTable;
-import io.quorate.results.page.IntervalAnswer;
+import io.quorate.results.run.Figure;
 import io.quorate.results.run.RecordedRun;
+import io.quorate.results.view.Figures;
 import io.quorate.server.cli.BadInputException;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -21,8 +21,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.jar.JarOutputStream;
-import java.util.jar.Manifest;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -83,7 +82,7 @@ class TestHostLauncherTest {
         "DeployedCommits -p links=wifi, links must be hosts"})
     void linksThatABenchmarkCannotHaveAreRefused(final String words, final String refusal) {
         final String message = assertThrows(BadInputException.class,
-                () -> BenchmarkCatalogue.check(Planned.asTyped(words.split(" ")))).getMessage();
+                () -> Planned.by("run " + words)).getMessage();
         assertTrue(message.startsWith(refusal), message);
     }
 
@@ -91,7 +90,7 @@ class TestHostLauncherTest {
     void aRunRecordsItsLinksDatagramLengthsAndThreading() {
         final Map<String, String> settings = BenchmarkCatalogue.common(BenchmarkCase.params(
                 Planned.asTyped("DeployedCommits", "-p", "links=hosts,loopback-64k", "-p",
-                        "driver=own-thread")));
+                        "transport.aeron.threading=shared")));
 
         assertEquals(List.of("hosts,loopback-64k", "1408,65504", "shared"),
                 List.of(settings.get("links"), settings.get("datagram_bytes"),
@@ -105,17 +104,6 @@ class TestHostLauncherTest {
         assertEquals(2, quorate("gate --deployed --links hosts", "echo not permitted; exit 1"));
         assertTrue(output.startsWith("quorate: cannot create test hosts on this machine"
                 + " (not permitted); "),
-                output);
-    }
-
-    @Test
-    @Tag("ci")
-    void aBuildThatKnowsNoLinksIsNotComparedOnOthersThanItsOwn() throws Exception {
-        final Path old = home.resolve("old.jar");
-        new JarOutputStream(Files.newOutputStream(old), new Manifest()).close();
-
-        assertEquals(2, quorate("compare " + old + " " + old + " -p links=loopback", ""), output);
-        assertTrue(output.contains("old can only measure on loopback, datagrams of 64 KiB"),
                 output);
     }
 
@@ -141,21 +129,23 @@ class TestHostLauncherTest {
 
     @Test
     @Tag("long")
-    void anExperimentOnTestHostsCrossesItsNetworkAndAnswersAllFourQuestions() throws Exception {
+    void aPlanOnTestHostsCrossesItsNetworkAndAnswersAllFourQuestions() throws Exception {
         final StringWriter why = new StringWriter();
         assumeTrue(TestHosts.orLoopback(false, new PrintWriter(why)) == Links.HOSTS, why::toString);
 
-        assertEquals(0, quorate("experiment --processes --round-trip 100 --heartbeats 100"
-                + " --checks 0 -f 1 -p calmMs=0", ""), output);
+        assertEquals(0, quorate("run election failover commits members=processes links=hosts"
+                + " round-trip=100ms heartbeat=100ms election-timeout=700ms..1400ms"
+                + " forks=1 trials=5 calm=1s warm-up=4s time=4s", ""), output);
 
-        final Map<String, String> row = TextTable.read(IntervalAnswer
-                .of(RecordedRun.open(home.resolve("results/runs/latest"))).orElseThrow().table()
-                .toString()).get(0);
+        final Map<String, Double> found = Figures
+                .of(List.of(RecordedRun.open(home.resolve("results/runs/latest")))).stream()
+                .filter(Figure::isMain)
+                .collect(Collectors.toMap(Figure::label, each -> each.value().estimate()));
         assertEquals("hosts", recordedSettings().get("links"));
-        assertTrue(Double.parseDouble(row.get("commits/s")) < 64 * 11, row::toString);
-        assertTrue(Double.parseDouble(row.get("election, ms")) > 700, row::toString);
-        assertTrue(Double.parseDouble(row.get("failover, ms")) > 800, row::toString);
-        assertTrue(row.get("needless").matches("\\d+ in .* s"), row::toString);
+        assertTrue(found.get("throughput") < 64 * 11, found::toString);
+        assertTrue(found.get("election") > 700e6, found::toString);
+        assertTrue(found.get("failover") > 800e6, found::toString);
+        assertTrue(found.containsKey("needless elections"), found::toString);
     }
 
     @Test

@@ -189,9 +189,8 @@ class TuneCommandTest {
         assertTrue(tune(ExitCode.BAD_INPUT, "--round-trip", "0.5").contains("whole milliseconds"));
         assertTrue(tune(ExitCode.BAD_INPUT, "--network", "three-regions", "--round-trip", "0ms")
                 .contains("--round-trip 0 cannot replace"));
-        assertTrue(tune(ExitCode.BAD_INPUT, "--sim").contains("need a grid"));
         assertTrue(tune(ExitCode.BAD_INPUT, "--nodes", "9", "--measured", "10")
-                .contains("--measured cannot run: nodes must be 3 to 7"));
+                .contains("nodes must be 1 to 7"));
     }
 
     /** The formula by which needless elections are counted, against the node's own code. */

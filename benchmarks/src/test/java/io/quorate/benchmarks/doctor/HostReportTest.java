@@ -57,7 +57,7 @@ class HostReportTest {
         assertTrue(doctor("--dir", directory.toString(), "--seconds", "1")
                 .contains("heartbeat and election timeout for this host, run ./quorate tune"));
         final String json = doctor("--dir", directory.toString(), "--seconds", "1", "--json");
-        assertTrue(json.startsWith("{") && json.contains("\"heartbeatMs\""), json);
+        assertTrue(json.startsWith("{") && json.contains("\"findings\""), json);
     }
 
     private static String doctor(final String... arguments) {

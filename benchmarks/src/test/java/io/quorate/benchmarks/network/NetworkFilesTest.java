@@ -46,16 +46,16 @@ class NetworkFilesTest {
 
     @Test
     void aRoundTripAloneDelaysMembersButNotTheirClient() {
-        final Network network = NetworkFiles.of(Map.of("roundTripMs", "20"));
+        final Network network = NetworkFiles.of(Map.of("round-trip", "20ms"));
 
         assertEquals(new Link(20_000_000, 0, 0), network.link(1, 7));
         assertEquals(Link.DIRECT, network.link(Network.CLIENT, 1));
-        assertEquals(Map.of("roundTripMs", "20"), network.params());
+        assertEquals(Map.of("round-trip", "20ms"), network.params());
     }
 
     @Test
     void aRoundTripReplacesThoseBetweenSitesAndKeepsTheRest() {
-        final Network network = NetworkFiles.of(Map.of("network", EXAMPLE, "roundTripMs", "20"));
+        final Network network = NetworkFiles.of(Map.of("network", EXAMPLE, "round-trip", "20ms"));
 
         assertEquals(new Link(20_000_000, 2_000_000, 0.0005), network.link(2, 3));
         assertEquals(500_000, network.link(1, 4).roundTripNs());

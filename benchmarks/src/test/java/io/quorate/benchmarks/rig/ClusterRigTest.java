@@ -34,7 +34,7 @@ class ClusterRigTest {
     @ValueSource(strings = {"inline", "thread-per-node"})
     void everyMemberAppliesEveryCommandOnce(final String threading) {
         try (ClusterRig rig = Rigs.launch("threading", threading,
-                "electionTimeoutMinMs", "1000", "electionTimeoutMaxMs", "2000")) {
+                "election-timeout", "1s..2s")) {
             final long committed = commit(rig, COMMANDS);
 
             rig.verify();
@@ -45,7 +45,7 @@ class ClusterRigTest {
     @Test
     void aMemberComesBackAgainAndAgainThoughItsLogIsPurged() {
         try (ClusterRig rig = Rigs.launch("payload", "512",
-                "electionTimeoutMinMs", "1000", "electionTimeoutMaxMs", "2000")) {
+                "election-timeout", "1s..2s")) {
             for (int trial = 0; trial < 2; trial++) {
                 commit(rig, 150_000);
                 rig.prepareRestarts(() -> {});
@@ -85,7 +85,7 @@ class ClusterRigTest {
     void observersApplyEveryCommandOverUdpAndAndNeverLead() {
         try (ClusterRig rig = Rigs.launch("nodes", "1", "observers", "2",
                 "transport", "aeron-udp",
-                "electionTimeoutMinMs", "1000", "electionTimeoutMaxMs", "2000")) {
+                "election-timeout", "1s..2s")) {
             final long committed = commit(rig, COMMANDS);
 
             assertEquals(1, rig.awaitLeader().id());
@@ -119,7 +119,7 @@ class ClusterRigTest {
     @ValueSource(strings = {"inline", "thread-per-node"})
     void aMemberIsBroughtBackByASnapshot(final String threading) {
         try (ClusterRig rig = Rigs.launch("megabytes", "1", "threading", threading,
-                "electionTimeoutMinMs", "1000", "electionTimeoutMaxMs", "2000")) {
+                "election-timeout", "1s..2s")) {
             final Member leader = rig.awaitLeader();
             final Member away = rig.members().get(leader.id() % 3);
             rig.crash(away);
@@ -186,7 +186,7 @@ class ClusterRigTest {
     @Test
     void theLogIsPurgedOfWhatAllHaveApplied() {
         try (ClusterRig rig = Rigs.launch("payload", "1024",
-                "electionTimeoutMinMs", "1000", "electionTimeoutMaxMs", "2000")) {
+                "election-timeout", "1s..2s")) {
             commit(rig, 200_000);
 
             rig.verify();

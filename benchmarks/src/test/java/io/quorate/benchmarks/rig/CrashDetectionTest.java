@@ -18,7 +18,7 @@ class CrashDetectionTest {
     @ParameterizedTest
     @ValueSource(strings = {"inline", "thread-per-node"})
     void anyMemberThatCrashesAsLeaderIsReplacedBeforeATimeout(final String threading) {
-        try (ClusterRig rig = launch("connection", threading, 5_000)) {
+        try (ClusterRig rig = launch("tcp", threading, 5_000)) {
             for (int crash = 1; crash <= 3; crash++) {
                 final Member victim = rig.awaitLeader();
 
@@ -39,7 +39,7 @@ class CrashDetectionTest {
 
     @Test
     void withoutLinksNobodyIsSuspectedBeforeTheTimeout() {
-        try (ClusterRig rig = launch("timeout", "thread-per-node", 1_000)) {
+        try (ClusterRig rig = launch("none", "thread-per-node", 1_000)) {
             final Member victim = rig.awaitLeader();
             final long crashedNs = System.nanoTime();
 
@@ -60,10 +60,10 @@ class CrashDetectionTest {
                 .atNs();
     }
 
-    private static ClusterRig launch(final String evidence, final String threading,
+    private static ClusterRig launch(final String link, final String threading,
             final int timeoutMs) {
-        return Rigs.electAtOnce(Rigs.launch("transport", "aeron-udp", "evidence", evidence,
-                "threading", threading, "electionTimeoutMinMs", Integer.toString(timeoutMs),
-                "electionTimeoutMaxMs", Integer.toString(2 * timeoutMs)));
+        return Rigs.electAtOnce(Rigs.launch("transport", "aeron-udp", "detector.link", link,
+                "threading", threading,
+                "election-timeout", timeoutMs + "ms.." + 2 * timeoutMs + "ms"));
     }
 }

@@ -19,8 +19,8 @@ class DelayedLinkTest {
     @ValueSource(strings = {"loopback", "aeron-udp"})
     void aCommitTakesARoundTripAndAWindowSharesIt(final String transport) {
         final RigConfig config = Rigs.config("transport", transport,
-                "roundTripMs", Integer.toString(ROUND_TRIP_MS),
-                "electionTimeoutMinMs", "1000", "electionTimeoutMaxMs", "2000");
+                "round-trip", ROUND_TRIP_MS + "ms",
+                "election-timeout", "1s..2s");
         try (ClusterRig rig = ClusterRig.launch(config);
                 MemberLoadTarget target = MemberLoadTarget.commands(rig, WINDOW)) {
             final ClosedLoop client = new ClosedLoop(target, WINDOW, config.payload());
@@ -44,7 +44,7 @@ class DelayedLinkTest {
     void aDistantClientAddsItsOwnRoundTrip(final String transport) {
         final RigConfig config = Rigs.config("transport", transport,
                 "network", "n:a@b:" + ROUND_TRIP_MS + "/1/1:0/0/0",
-                "electionTimeoutMinMs", "300", "electionTimeoutMaxMs", "600");
+                "election-timeout", "300ms..600ms");
         try (ClusterRig rig = ClusterRig.launch(config)) {
             rig.awaitLeader();
             try (NetworkLoadTarget target = new NetworkLoadTarget(rig, WINDOW)) {

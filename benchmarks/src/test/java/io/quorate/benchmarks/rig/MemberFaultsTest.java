@@ -14,7 +14,7 @@ class MemberFaultsTest {
     void aLeaderWhoseDiskStallsIsReplaced(final String threading) {
         final RigConfig config = Rigs.config("storage", "mapped",
                 "durability", "page-cache", "threading", threading,
-                "electionTimeoutMinMs", "1000", "electionTimeoutMaxMs", "1500");
+                "election-timeout", "1s..1500ms");
         try (ClusterRig rig =
                 ClusterRig.launch(config, RigCustomizer.forFault(Fault.DISK_STALL))) {
             final Member leader = rig.awaitLeader();

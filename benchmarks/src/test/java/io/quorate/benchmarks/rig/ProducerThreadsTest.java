@@ -16,7 +16,7 @@ class ProducerThreadsTest {
     @ValueSource(strings = {"inline", "thread-per-node"})
     void theLeaderAppliesOnceWhatEachOfThemWasToldIsCommitted(final String threading) {
         try (ClusterRig rig = Rigs.launch("threading", threading,
-                "electionTimeoutMinMs", "1000", "electionTimeoutMaxMs", "2000")) {
+                "election-timeout", "1s..2s")) {
             final ProducerThreads producers = new ProducerThreads(rig, 3, 48);
             producers.awaitCompleted(3_000);
             producers.close();

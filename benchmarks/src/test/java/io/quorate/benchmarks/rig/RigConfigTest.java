@@ -23,9 +23,9 @@ class RigConfigTest {
         "nodes=8                        | nodes must be 1 to 7, not 8",
         "nodes=three                    | nodes must be a whole number, not 'three'",
         "observers=11                   | observers must be 0 to 10, not 11",
-        "heartbeatMs=0                  | heartbeat = 0 is out of range",
-        "heartbeatMs=50                 | heartbeat = 50ms must be shorter than election-timeout",
-        "electionTimeoutMaxMs=49        | election-timeout = 50ms..49ms must be MIN..MAX",
+        "heartbeat=0                  | heartbeat = 0 is out of range",
+        "heartbeat=50ms                 | heartbeat = 50ms must be shorter than election-timeout",
+        "election-timeout=50ms..49ms    | election-timeout = 50ms..49ms must be MIN..MAX",
         "transport=udp                  | transport must be loopback, aeron-ipc, aeron-udp or tcp",
         "storage=rocks                  | storage must be memory, mapped or chronicle, not 'rocks'",
         "storage=memory                 | durability = page-cache is not possible with storage",
@@ -37,14 +37,11 @@ class RigConfigTest {
         "detector=fixed                 | detector = fixed must be election-timeout, leader-check",
         "detector=any(phi+phi)          | detector = any(phi+phi) must name each detector once",
         "election=never                 | election = never must be random or back-off",
-        "checkRetries=0                 | check.retries = 0 is out of range",
-        "phiThreshold=17                | phi.threshold = 17 is out of range",
+        "check.retries=0                 | check.retries = 0 is out of range",
+        "phi.threshold=17                | phi.threshold = 17 is out of range",
         "payload=7                      | payload must be 8 to 1048576, not 7",
-        "driver=nobody                  | driver must be auto or own-thread, not 'nobody'",
-        "evidence=rumour                | evidence must be timeout or connection, not 'rumour'",
-        "evidence=connection transport=aeron-ipc | detector.link=tcp needs members with addresses",
-        "roundTripMs=-1                 | roundTripMs must be 0 to 1000, not -1",
-        "breakers=ON                    | breakers must be off or on, not 'ON'",
+        "detector.link=tcp transport=aeron-ipc | detector.link=tcp needs members with addresses",
+        "round-trip=-1                  | round-trip must be whole milliseconds from 0 to 1s",
         "window=0                       | window must be 1 to 32768, not 0",
     })
     void whatContradictsItselfIsRefusedInOneSentence(final String typed, final String sentence) {
@@ -88,7 +85,7 @@ class RigConfigTest {
         "any(leader-check+phi), PHI"})
     void aCheckIntervalOfZeroLeavesTheDetectorsThatSendNoChecks(final String named,
             final DetectorKind left) {
-        assertEquals(List.of(left), RigConfig.of(params("checkIntervalMs=0 detector=" + named))
+        assertEquals(List.of(left), RigConfig.of(params("check.interval=0 detector=" + named))
                 .timing().detection().detector().kinds());
     }
 }

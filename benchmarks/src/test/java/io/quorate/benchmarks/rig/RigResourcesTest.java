@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 class RigResourcesTest {
     @Test
     void longLinksAndBreakersGoTogether() {
-        try (RigResources both = resources("roundTripMs", "10", "breakers", "on");
+        try (RigResources both = resources("round-trip", "10ms", "breaker.heap", "95");
                 Transport transport = both.transport(1)) {
             assertInstanceOf(ForwardingTransport.class, transport);
             assertEquals(AdmissionLimits.usual(), both.ingress().admission());

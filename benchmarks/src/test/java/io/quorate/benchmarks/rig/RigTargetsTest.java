@@ -34,7 +34,7 @@ class RigTargetsTest {
     void commandsMayBeLong(final String payload) {
         final RigConfig config = Rigs.config("payload", payload, "storage", "mapped",
                 "durability", "page-cache", "transport", "aeron-udp",
-                "electionTimeoutMinMs", "1000", "electionTimeoutMaxMs", "2000");
+                "election-timeout", "1s..2s");
         try (ClusterRig rig = ClusterRig.launch(config);
                 LoadTarget target = MemberLoadTarget.commands(rig, 1)) {
             final ClosedLoop loop = new ClosedLoop(target, 1, config.payload());

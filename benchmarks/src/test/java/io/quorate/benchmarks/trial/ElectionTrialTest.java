@@ -98,8 +98,8 @@ class ElectionTrialTest {
     @ValueSource(strings = {"leader-check", "phi", "rtt", "any(phi+leader-check)"})
     void aLeaderThatCrashesIsFoundOutByAnyDetector(final String detector) {
         try (ClusterRig rig = Rigs.electAtOnce(Rigs.launch("detector", detector,
-                "heartbeatMs", "50", "electionTimeoutMinMs", "8000", "electionTimeoutMaxMs", "8001",
-                "checkTimeoutMs", "200"))) {
+                "heartbeat", "50ms", "election-timeout", "8s..8001ms",
+                "check.timeout", "200ms"))) {
             final ElectionTrial election = new ElectionTrial(rig, Cause.CRASH, 42);
             final Trial trial = firstMeasured(election);
 
@@ -109,9 +109,8 @@ class ElectionTrialTest {
 
     @Test
     void detectionEndsAtTheTimeThatTheFirstDetectorGives() {
-        try (ClusterRig rig = Rigs.launch("detector", "leader-check", "checkTimeoutMs", "500",
-                "checkRetries", "2", "heartbeatMs", "200", "electionTimeoutMinMs", "2000",
-                "electionTimeoutMaxMs", "2500")) {
+        try (ClusterRig rig = Rigs.launch("detector", "leader-check", "check.timeout", "500ms",
+                "check.retries", "2", "heartbeat", "200ms", "election-timeout", "2s..2500ms")) {
             final ElectionTrial election = new ElectionTrial(rig, Cause.CRASH, 42);
             election.prepare();
             final long fromNs = System.nanoTime();
@@ -130,11 +129,10 @@ class ElectionTrialTest {
 
     @Tag("long")
     @ParameterizedTest
-    @ValueSource(strings = {"timeout", "connection"})
-    void theVoteAndAnySignOfTheCrashTakeTheTimeOfALongLink(final String evidence) {
-        try (ClusterRig rig = Rigs.launch("roundTripMs", "40", "evidence", evidence, "transport",
-                "aeron-udp", "heartbeatMs", "50", "electionTimeoutMinMs", "1000",
-                "electionTimeoutMaxMs", "2000")) {
+    @ValueSource(strings = {"none", "tcp"})
+    void theVoteAndAnySignOfTheCrashTakeTheTimeOfALongLink(final String link) {
+        try (ClusterRig rig = Rigs.launch("round-trip", "40ms", "detector.link", link, "transport",
+                "aeron-udp", "heartbeat", "50ms", "election-timeout", "1s..2s")) {
             final ElectionTrial election = new ElectionTrial(rig, Cause.CRASH, 42);
             election.prepare();
             election.perform();
@@ -149,11 +147,11 @@ class ElectionTrialTest {
     @Test
     void aRoundTripThatOutlastsATimeoutIsRefused() {
         assertEquals("the shortest election-timeout of 50ms must be above heartbeat=10ms plus"
-                + " roundTripMs=50, or a leader steps down between two heartbeats: raise it",
-                refusal("roundTripMs", "50"));
-        assertEquals("check.timeout=30ms must be above roundTripMs=30, or every check fails:"
+                + " round-trip=50ms, or a leader steps down between two heartbeats: raise it",
+                refusal("round-trip", "50ms"));
+        assertEquals("check.timeout=30ms must be above round-trip=30ms, or every check fails:"
                 + " raise it",
-                refusal("roundTripMs", "30", "detector", "leader-check", "check.timeout", "30ms"));
+                refusal("round-trip", "30ms", "detector", "leader-check", "check.timeout", "30ms"));
     }
 
     private static String refusal(final String... params) {

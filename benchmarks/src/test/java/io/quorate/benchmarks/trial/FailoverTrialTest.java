@@ -74,8 +74,7 @@ class FailoverTrialTest {
     @ValueSource(strings = {"crash", "pause"})
     void aVictimThatNoLongerLeadsGivesAMissedTrialAndTheNextOneIsMeasured(final String label) {
         final Fault fault = FailoverTrial.faultOf(label);
-        final RigConfig config = Rigs.config("electionTimeoutMinMs", "1000",
-                "electionTimeoutMaxMs", "1200");
+        final RigConfig config = Rigs.config("election-timeout", "1s..1200ms");
         try (ClusterRig rig = ClusterRig.launch(config, RigCustomizer.forFault(fault))) {
             final FailoverTrial failover = new FailoverTrial(rig, fault, 1000, 42);
             failover.prepare();
@@ -107,7 +106,7 @@ class FailoverTrialTest {
 
     @Test
     void withChecksEachTrialBeginsInANewTermSoThatAllFollowersCheckInStep() {
-        try (ClusterRig rig = Rigs.launch("detector", "leader-check", "checkTimeoutMs", "200")) {
+        try (ClusterRig rig = Rigs.launch("detector", "leader-check", "check.timeout", "200ms")) {
             final FailoverTrial failover = new FailoverTrial(rig, Fault.CRASH, 1000, 42);
             run(failover);
             final long termOfRestart = rig.awaitLeader().term();
@@ -146,8 +145,7 @@ class FailoverTrialTest {
     @Test
     @Tag("long")
     void trialsGoOnHoweverManyCommandsWereCommitted() {
-        try (ClusterRig rig = Rigs.launch("payload", "512", "electionTimeoutMinMs", "500",
-                "electionTimeoutMaxMs", "1000")) {
+        try (ClusterRig rig = Rigs.launch("payload", "512", "election-timeout", "500ms..1s")) {
             final FailoverTrial failover = new FailoverTrial(rig, Fault.CRASH, 1000, 42);
             while (rig.members().stream().anyMatch(member -> member.lowestIndex() <= 1)) {
                 WarmupMode.COMMITS.warm(rig, failover);
@@ -170,8 +168,7 @@ class FailoverTrialTest {
 
     @Test
     void nobodySuspectsALeaderBeforeItsTimeoutHasRun() {
-        try (ClusterRig rig = Rigs.launch("electionTimeoutMinMs", "1000",
-                "electionTimeoutMaxMs", "1200")) {
+        try (ClusterRig rig = Rigs.launch("election-timeout", "1s..1200ms")) {
             final Trial trial = run(new FailoverTrial(rig, Fault.CRASH, 1000, 42));
 
             assertTrue(limitNs(trial) >= 1_000_000_000, trial.toString());

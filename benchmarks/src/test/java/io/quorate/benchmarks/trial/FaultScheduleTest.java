@@ -51,7 +51,7 @@ class FaultScheduleTest {
 
     private static FaultSchedule schedule(final String detector) {
         return FaultSchedule.of(HEARTBEAT,
-                Rigs.config("detector", detector, "checkIntervalMs", "300").timing().detection()
+                Rigs.config("detector", detector, "check.interval", "300ms").timing().detection()
                         .detector(), ROUND_TRIP);
     }
 

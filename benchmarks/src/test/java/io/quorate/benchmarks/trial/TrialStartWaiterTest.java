@@ -30,7 +30,7 @@ class TrialStartWaiterTest {
     @Test
     void aChangeOfLeaderDuringTheWatchIsCountedAndTheNextTrialBeginsAtZero() {
         try (ClusterRig rig =
-                Rigs.launch("electionTimeoutMinMs", "2000", "electionTimeoutMaxMs", "2500")) {
+                Rigs.launch("election-timeout", "2s..2500ms")) {
             final Member first = rig.awaitLeader();
             final List<Future<?>> transfers = new ArrayList<>();
             final TrialStartWaiter waiter = new TrialStartWaiter(rig, 1);
@@ -54,7 +54,7 @@ class TrialStartWaiterTest {
 
     @Test
     void aNeedlessElectionDoesNotReplaceALongWaitByAShortOne() {
-        try (ClusterRig rig = Rigs.launch("heartbeatMs", "10")) {
+        try (ClusterRig rig = Rigs.launch("heartbeat", "10ms")) {
             final long seed = LongStream.range(0, 10_000).filter(each ->
                     drawsLongThenShort(FaultSchedule.of(10 * MS).and(1000 * MS), each))
                     .findFirst().orElseThrow();

@@ -28,8 +28,8 @@ class VoterReplacementTrialTest {
     @ValueSource(strings = {"loopback", "aeron-udp"})
     void allMembersAreReplacedAndNothingAcknowledgedIsLost(final String transport) {
         final RigConfig config = RigConfig.of(Map.of("transport", transport, "storage", "memory",
-                "durability", "memory", "electionTimeoutMinMs", "5000", "electionTimeoutMaxMs",
-                "6000", "spares", "3", "dir", directory.toString()));
+                "durability", "memory", "election-timeout", "5s..6s", "spares", "3", "dir",
+                directory.toString()));
         try (ClusterRig rig = ClusterRig.launch(config)) {
             final VoterReplacementTrial replacement = new VoterReplacementTrial(rig, 500, 7);
             for (int i = 0; i < 3; i++) {

@@ -65,8 +65,8 @@ class PauseToleranceTest {
         final VirtualCluster cluster = new VirtualCluster(plain.detection((!checks.isOn()
                 ? Rigs.config("election", election)
                 : Rigs.config("detector", "leader-check", "election", election,
-                        "checkIntervalMs", "" + of[0], "checkTimeoutMs", "" + of[1],
-                        "checkRetries", "" + of[2])).timing().detection()));
+                        "check.interval", of[0] + "ms", "check.timeout", of[1] + "ms",
+                        "check.retries", "" + of[2])).timing().detection()));
         final long deposed = IntStream.range(0, PAUSES)
                 .filter(i -> isDeposed(cluster, isLoaded, pauseMs)).count();
 

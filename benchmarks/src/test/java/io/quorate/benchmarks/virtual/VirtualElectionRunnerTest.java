@@ -46,8 +46,8 @@ class VirtualElectionRunnerTest {
     @CsvSource("3, 20")
     void aDelayBetweenMembersLeavesNoResidual(final int nodes, final int roundTripMs) {
         final ElectionModel model = ElectionModel.of(Map.of("nodes", "" + nodes,
-                "heartbeatMs", "75", "electionTimeoutMinMs", "150", "electionTimeoutMaxMs", "300",
-                "roundTripMs", "" + roundTripMs)).orElseThrow();
+                "heartbeat", "75ms", "election-timeout", "150ms..300ms",
+                "election", "random", "round-trip", roundTripMs + "ms")).orElseThrow();
         final ElectionStatistics found = ElectionStatistics.of(
                 VirtualClusterSettings.of(nodes, 150, 300, Wire.of(roundTripMs / 2.0)), 600);
 
@@ -84,8 +84,8 @@ class VirtualElectionRunnerTest {
             final int retries) {
         return VirtualClusterSettings.of(3, 1000, 2000, Wire.of(0.05)).detection(Rigs.config(
                 "election", "random", "detector", "leader-check",
-                "checkIntervalMs", "" + intervalMs,
-                "checkTimeoutMs", "" + timeoutMs, "checkRetries", "" + retries).timing()
+                "check.interval", intervalMs + "ms",
+                "check.timeout", timeoutMs + "ms", "check.retries", "" + retries).timing()
                 .detection());
     }
 

@@ -31,7 +31,7 @@ class VirtualNetworkTest {
             final int elections) {
         final Network network = NetworkFiles.find(name);
         final ElectionModel model = ElectionModel.of(Map.of("nodes", "" + nodes,
-                "heartbeatMs", "150", "electionTimeoutMinMs", "400", "electionTimeoutMaxMs", "800",
+                "heartbeat", "150ms", "election-timeout", "400ms..800ms", "election", "random",
                 "network", network.toString())).orElseThrow();
 
         final ElectionStatistics found =
@@ -81,7 +81,7 @@ class VirtualNetworkTest {
     void theRoundTripShortensThePausesThatALeaderSurvives(final long pauseMs) {
         final int seconds = 4000;
         final int counted = new VirtualElectionRunner(
-                settings(Network.NONE.withRoundTripMs(70), 3, 40, 200))
+                settings(Network.NONE.withRoundTrip("70ms"), 3, 40, 200))
                 .falseElections(new long[] {TimeUnit.MILLISECONDS.toNanos(pauseMs)}, 0.05, seconds);
 
         final double expected = 0.05 * seconds

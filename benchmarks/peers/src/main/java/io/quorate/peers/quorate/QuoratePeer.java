@@ -1,5 +1,6 @@
 package io.quorate.peers.quorate;
 
+import io.quorate.benchmarks.input.MemberSettings;
 import io.quorate.benchmarks.rig.ClusterRig;
 import io.quorate.benchmarks.rig.Member;
 import io.quorate.benchmarks.rig.RigConfig;
@@ -41,9 +42,9 @@ abstract class QuoratePeer implements PeerCluster {
     private static Map<String, String> params(final PeerSetup config, final String transport) {
         final boolean isInMemory = config.durability() == Durability.MEMORY;
         final Map<String, String> params = new HashMap<>(Map.of(
-                "heartbeatMs", Integer.toString(config.heartbeatMs()),
-                "electionTimeoutMinMs", Integer.toString(config.electionTimeoutMs()),
-                "electionTimeoutMaxMs", Integer.toString(2 * config.electionTimeoutMs()),
+                "heartbeat", config.heartbeatMs() + "ms",
+                "election-timeout",
+                config.electionTimeoutMs() + "ms.." + 2 * config.electionTimeoutMs() + "ms",
                 "transport", transport,
                 "storage", isInMemory ? "memory" : "mapped",
                 "durability", config.durability().label(),
@@ -52,9 +53,10 @@ abstract class QuoratePeer implements PeerCluster {
                 "window", Integer.toString(config.window()),
                 "dir", config.directory().toString()));
         params.put(Links.KEY, config.links().label());
-        params.put("evidence", hasLinks(config, transport) ? "connection" : "timeout");
-        final boolean isDriverApart = !config.isSynced() && !config.keepsLog();
-        params.put("driver", isDriverApart ? "own-thread" : "auto");
+        params.put(MemberSettings.LINK, hasLinks(config, transport) ? "tcp" : "none");
+        if (!config.isSynced() && !config.keepsLog()) {
+            params.put(MemberSettings.DRIVER, "shared");
+        }
         return params;
     }
 

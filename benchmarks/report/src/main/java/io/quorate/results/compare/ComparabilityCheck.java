@@ -32,6 +32,9 @@ final class ComparabilityCheck {
         final boolean areRecorded = !a.isOfPlainJmh() && !b.isOfPlainJmh();
         final Set<String> obstacles = new LinkedHashSet<>(areRecorded ? host() : List.of());
         for (final SeriesMatcher.Pair pair : pairs) {
+            if (!Series.isOurs(pair.a().benchmark()) && !areRecorded) {
+                continue;                    // its parameters may mean anything
+            }
             final String title = pair.a().title();
             unequal(title + " has durability",
                     durability(a, pair.a()), durability(b, pair.b()), obstacles);

@@ -10,6 +10,7 @@ import io.quorate.results.stats.FigureFormat;
 import io.quorate.results.stats.ForkEstimate;
 import io.quorate.results.stats.Observations;
 import io.quorate.results.stats.Quantiles.Quantile;
+import io.quorate.results.view.DisplayUnit;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -152,7 +153,7 @@ public record Comparison(
                 settings(b, a, matcher.differing(false)),
                 judge(rows, options), SplitVoteShareRow.of(a, b, matcher.pairs()),
                 List.copyOf(caveats),
-                options.headlines().isEmpty() ? missing(matcher, isInTurns) : List.of(),
+                options.headlines().isEmpty() ? missing(matcher) : List.of(),
                 List.copyOf(notes), options);
     }
 
@@ -176,14 +177,12 @@ public record Comparison(
                 .toList();
     }
 
-    /** Runs that were not made together need not have the same benchmarks. */
-    private static List<String> missing(final SeriesMatcher matcher, final boolean isInTurns) {
+    private static List<String> missing(final SeriesMatcher matcher) {
         final Stream<Series> few = matcher.pairs().stream()
                 .flatMap(pair -> Stream.of(pair.a(), pair.b()))
                 .filter(series -> !series.quantile(0.5).isSupported());
-        final Stream<Series> alone = isInTurns
-                ? Stream.concat(matcher.onlyA().stream(), matcher.onlyB().stream())
-                : Stream.empty();
+        final Stream<Series> alone =
+                Stream.concat(matcher.onlyA().stream(), matcher.onlyB().stream());
         return Stream.concat(
                 headlines(few, "a median needs " + Quantile.needed(0.5) + " trials"),
                 headlines(alone, "only one side has measured it with these parameters"))
@@ -256,6 +255,13 @@ public record Comparison(
                 && count(ComparisonVerdict.INCONCLUSIVE) == 0;
     }
 
+    /** Returns the headlines whose interval allows that B is worse by more than that share. */
+    public List<ComparisonRow> notShownWithin(final double share) {
+        return rows.stream().filter(this::isHeadline).filter(row -> !(row.ratio().isBounded()
+                && (row.metric().unit().isBetter(0) ? row.ratio().high() <= 1 + share
+                        : row.ratio().low() >= 1 - share))).toList();
+    }
+
     /** Returns the number of headline rows in which B differs from A and is worse. */
     public long slower() {
         return rows.stream().filter(row -> isHeadline(row)
@@ -271,6 +277,8 @@ public record Comparison(
             final SortedMap<String, String> params) {
         final SortedMap<String, String> differing = new TreeMap<>(of.info().settings());
         differing.entrySet().removeAll(other.info().settings().entrySet());
+        differing.keySet().removeIf(name -> of.series().stream()
+                .anyMatch(series -> series.params().containsKey(name)));
         differing.putAll(params);
         final List<String> flags = of.info().jvmFlags().stream()
                 .filter(flag -> !other.info().jvmFlags().contains(flag)).toList();

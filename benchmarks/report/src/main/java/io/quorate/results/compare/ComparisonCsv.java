@@ -2,11 +2,13 @@ package io.quorate.results.compare;
 
 import io.quorate.results.Csv;
 import io.quorate.results.run.ParameterColumns;
-import io.quorate.results.run.Series;
-import io.quorate.results.stats.Interval;
+import io.quorate.results.run.Parameters;
+import io.quorate.results.view.DisplayUnit;
+import io.quorate.results.view.Figures;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Stream;
 
 /** A comparison as comma-separated values, one line for each row of its table, in plain units. */
 public final class ComparisonCsv {
@@ -22,29 +24,17 @@ public final class ComparisonCsv {
     public static String render(final Comparison comparison) {
         final List<String> lines = new ArrayList<>(List.of(Csv.join(COLUMNS)));
         for (final ComparisonRow row : comparison.rows()) {
-            lines.add(Csv.join(List.of(
-                    row.benchmark(), Series.text(row.key()), row.metric().name(), row.statistic(),
-                    DisplayUnit.of(row.metric().unit(), 1).symbol(),
-                    figure(row.a().figure().estimate()), low(row.a().figure()),
-                    figure(row.a().figure().high()), Integer.toString(row.a().forks()),
-                    Long.toString(row.a().n()),
-                    figure(row.b().figure().estimate()), low(row.b().figure()),
-                    figure(row.b().figure().high()), Integer.toString(row.b().forks()),
-                    Long.toString(row.b().n()),
-                    figure(row.ratio().estimate()), low(row.ratio()),
-                    figure(row.ratio().high()), row.verdict().name().toLowerCase(Locale.ROOT),
-                    Integer.toString(row.moreForks()),
-                    Boolean.toString(comparison.isHeadline(row)))));
+            lines.add(Csv.join(Stream.of(List.of(row.benchmark(), Parameters.text(row.key()),
+                    row.metric().name(), row.statistic(),
+                    DisplayUnit.of(row.metric().unit(), 1).symbol()),
+                    Figures.numbers(row.a().figure()), List.of(row.a().forks(), row.a().n()),
+                    Figures.numbers(row.b().figure()), List.of(row.b().forks(), row.b().n()),
+                    Figures.numbers(row.ratio()),
+                    List.of(row.verdict().name().toLowerCase(Locale.ROOT), row.moreForks(),
+                            comparison.isHeadline(row)))
+                    .flatMap(List::stream).map(String::valueOf).toList()));
         }
         return ParameterColumns.added(lines,
                 comparison.rows().stream().map(ComparisonRow::key).toList());
-    }
-
-    private static String low(final Interval interval) {
-        return interval.isBounded() ? figure(interval.low()) : "";
-    }
-
-    private static String figure(final double value) {
-        return Double.isFinite(value) ? String.format(Locale.ROOT, "%.6g", value) : "";
     }
 }

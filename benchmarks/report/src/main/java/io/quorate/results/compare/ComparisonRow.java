@@ -1,6 +1,7 @@
 package io.quorate.results.compare;
 
 import io.quorate.results.run.BenchmarkMetric;
+import io.quorate.results.run.Parameters;
 import io.quorate.results.run.Series;
 import io.quorate.results.stats.ForkEstimate;
 import io.quorate.results.stats.ForkGroups;
@@ -155,8 +156,13 @@ public record ComparisonRow(
      */
     boolean isCalled(final String words) {
         return Pattern.compile(Pattern.quote(words.strip()) + "(?!(?<=\\d)\\.?\\d)",
-                Pattern.CASE_INSENSITIVE).matcher(benchmark + " " + Series.text(key) + " "
+                Pattern.CASE_INSENSITIVE).matcher(benchmark + " " + Parameters.text(key) + " "
                         + metric.name() + " " + statistic()).find();
+    }
+
+    /** Whether the other row has the same figure of the same benchmark. */
+    boolean isLike(final ComparisonRow other) {
+        return benchmark.equals(other.benchmark) && metric.equals(other.metric) && q == other.q;
     }
 
     boolean hasFewForks() {

@@ -1,7 +1,7 @@
 package io.quorate.results.compare;
 
 import io.quorate.results.compare.ComparisonRow.ComparisonVerdict;
-import io.quorate.results.run.Series;
+import io.quorate.results.run.Parameters;
 import io.quorate.results.stats.FigureFormat;
 import io.quorate.results.stats.Interval;
 import java.util.LinkedHashMap;
@@ -39,7 +39,7 @@ public final class ComparisonSummary {
         final boolean isOfSeveral = headlines.stream().anyMatch(other ->
                 other.metric().equals(row.metric()) && !other.benchmark().equals(row.benchmark()));
         final String where =
-                ((isOfSeveral ? row.benchmark() + " " : "") + Series.text(row.key())).strip();
+                ((isOfSeveral ? row.benchmark() + " " : "") + Parameters.text(row.key())).strip();
         return row.metric().name() + (row.q() == 0.5 ? "" : " " + row.statistic())
                 + (where.isEmpty() ? "" : " (" + where + ")");
     }

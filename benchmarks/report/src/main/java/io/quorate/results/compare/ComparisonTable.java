@@ -1,29 +1,17 @@
 package io.quorate.results.compare;
 
 import io.quorate.results.TextTable;
+import io.quorate.results.run.Parameters;
 import io.quorate.results.run.RecordedRun;
-import io.quorate.results.run.Series;
-import io.quorate.results.run.Spellings;
 import io.quorate.results.stats.FigureFormat;
-import java.util.ArrayList;
+import io.quorate.results.view.DisplayUnit;
 import java.util.List;
 import java.util.Map;
+import java.util.function.DoubleFunction;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
-/**
- * Prints a comparison for a terminal.
- * <pre>
- *    run           commit   jdk         started               steal %  settings that differ
- * -  ------------  -------  ----------  --------------------  -------  --------------------
- * A  raft-default  3f2c1ab  17.0.15 G1  2026-11-22T22:15:30Z  0.12     heartbeat=50ms
- * B  raft-fast     3f2c1ab  17.0.15 G1  2026-11-22T22:31:02Z  0.09     heartbeat=10ms
- * in both: nodes=3 transport=aeron-udp
- *
- * benchmark  metric        unit                 A                    B    B/A   95 % interval  ...
- * ---------  ------------  ----  ----------------  -------------------  -----  --------------  ...
- * Failover   failover p50  ms    171 (166 to 177)  38.9 (38.1 to 39.7)  0.227  0.218 .. 0.236  ...
- * </pre>
- */
+/** Prints a comparison: the two runs with the settings that differ, and a row for each ratio. */
 public final class ComparisonTable {
     private ComparisonTable() {
     }
@@ -39,7 +27,7 @@ public final class ComparisonTable {
         final List<ComparisonRow> rows =
                 comparison.rows().stream().filter(comparison::isHeadline).toList();
         if (!rows.isEmpty()) {
-            out.append(table(comparison, rows)).append('\n');
+            out.append(table(comparison, rows, false)).append('\n');
         }
         NoiseTable.sentence(comparison).ifPresent(noise -> out.append(noise).append('\n'));
         comparison.caveats().forEach(note -> out.append("note: ").append(note).append('\n'));
@@ -55,7 +43,7 @@ public final class ComparisonTable {
             final Comparison comparison, final Function<TextTable, String> form) {
         final StringBuilder out = new StringBuilder();
         out.append(form.apply(sides(comparison)));
-        final String both = Series.text(comparison.common());
+        final String both = Parameters.text(comparison.common());
         out.append(both.isEmpty() ? "" : "in both: " + both + "\n").append('\n');
         out.append(form.apply(table(comparison))).append('\n');
         comparison.shares().forEach(share -> out.append(share.sentence()).append("\n\n"));
@@ -93,44 +81,37 @@ public final class ComparisonTable {
                 run.info().startedUtc(),
                 steal == null ? "-" : steal,
                 settings.isEmpty() ? "none"
-                        : Series.text(Spellings.ofMember(settings))
-                                .replaceAll("=(?= |$)", "=(default)"));
+                        : Parameters.text(settings).replaceAll("=(?= |$)", "=(default)"));
     }
 
     private static TextTable table(final Comparison comparison) {
-        return table(comparison, comparison.rows());
+        return table(comparison, comparison.rows(), true);
     }
 
-    private static TextTable table(final Comparison comparison, final List<ComparisonRow> rows) {
-        final boolean keyed = rows.stream().anyMatch(row -> !row.key().isEmpty());
-        final TextTable table = new TextTable().left("").left("benchmark");
-        if (keyed) {
-            table.left("parameters");
+    /** A table that is not whole leaves ratios and verdicts to the sentences below it. */
+    private static TextTable table(final Comparison comparison, final List<ComparisonRow> rows,
+            final boolean isWhole) {
+        final TextTable table = new TextTable().left("").left("benchmark").left("metric")
+                .right("A").right("B");
+        if (isWhole) {
+            table.right("B/A").right("forks x trials").left("verdict");
         }
-        table.left("metric").left("unit").right("A").right("B").right("B/A")
-                .right("95 % interval").right("forks x trials").left("verdict");
-        rows.forEach(row -> table.row(cells(row, keyed, comparison.isHeadline(row))));
+        for (final ComparisonRow row : rows) {
+            final DisplayUnit unit = DisplayUnit.of(row.metric().unit(), rows.stream()
+                    .filter(row::isLike).findFirst().orElseThrow().a().figure().estimate());
+            final DoubleFunction<String> format = FigureFormat.column(rows.stream()
+                    .filter(row::isLike).flatMap(like -> Stream.of(like.a(), like.b()))
+                    .map(side -> side.figure().dividedBy(unit.size())).toList());
+            table.row(List.of(comparison.isHeadline(row) ? "*" : "",
+                    (row.benchmark() + " " + Parameters.text(row.key())).strip(),
+                    row.metric().name() + (row.q() == 0.5 ? "" : " " + row.statistic()) + " ("
+                            + unit.symbol() + ")",
+                    FigureFormat.of(row.a().figure().dividedBy(unit.size()), format),
+                    FigureFormat.of(row.b().figure().dividedBy(unit.size()), format),
+                    FigureFormat.of(row.ratio()), sizes(row), verdict(row))
+                    .subList(0, isWhole ? 8 : 5));
+        }
         return table;
-    }
-
-    private static List<String> cells(final ComparisonRow row, final boolean keyed,
-            final boolean isHeadline) {
-        final DisplayUnit scale = DisplayUnit.of(row.metric().unit(), row.a().figure().estimate());
-        final List<String> cells = new ArrayList<>();
-        cells.add(isHeadline ? "*" : "");
-        cells.add(row.benchmark());
-        if (keyed) {
-            cells.add(Series.text(row.key()));
-        }
-        cells.add(row.metric().name() + " " + row.statistic());
-        cells.add(scale.symbol());
-        cells.add(scale.format(row.a().figure()));
-        cells.add(scale.format(row.b().figure()));
-        cells.add(FigureFormat.estimate(row.ratio()));
-        cells.add(FigureFormat.range(row.ratio()));
-        cells.add(sizes(row));
-        cells.add(verdict(row));
-        return cells;
     }
 
     private static String sizes(final ComparisonRow row) {
@@ -140,7 +121,7 @@ public final class ComparisonTable {
     }
 
     private static String size(final ComparisonRow.Side side) {
-        return SummaryTable.size(side.forks(), side.n());
+        return side.forks() + " x " + Math.round((double) side.n() / side.forks());
     }
 
     private static String verdict(final ComparisonRow row) {

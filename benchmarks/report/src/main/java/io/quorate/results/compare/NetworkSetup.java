@@ -52,7 +52,6 @@ public record NetworkSetup(Links links, String driverThreading, int datagramByte
         final Map<String, String> params = series.params();
         final String stated = run.info().settings().get(Links.KEY);
         if (stated != null || params.containsKey(Links.KEY)) {
-            // The name of a latency log leaves out links=loopback.
             return new NetworkSetup(of(params).map(NetworkSetup::links).orElse(Links.LOOPBACK),
                     ofPeer(run, params.get("peer")).orElse(driverThreading(params)));
         }

@@ -2,7 +2,8 @@ package io.quorate.results.compare;
 
 import io.quorate.results.ResultsException;
 import io.quorate.results.run.RecordedRun;
-import io.quorate.results.run.Series;
+import io.quorate.results.view.Pivot;
+import io.quorate.results.view.PivotTables;
 import java.util.List;
 import java.util.Optional;
 
@@ -27,12 +28,10 @@ public final class NoiseTable {
         if (quiet.isEmpty()) {
             return "noise: " + sentence + "\n";
         }
-        final List<Series> left = quiet.get().series().stream()
-                .filter(series -> series.metric().isAverage()
-                        || series.metric().quantiles().size() > 1).toList();
+        final Pivot left = Pivot.of(List.of(quiet.get()));
         return "noise: " + sentence + "; the figures above include them. "
                 + (left.isEmpty() ? "Without them, no samples are left.\n"
-                        : "Without them:\n\n" + SummaryTable.of(left, run.series()));
+                        : "Without them:\n\n" + new PivotTables(left).text());
     }
 
     /** Says how many samples of two compared runs were disturbed; empty if that is not known. */

@@ -4,8 +4,10 @@ import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.toList;
 import static java.util.stream.Collectors.toSet;
 
+import io.quorate.results.run.EarlierRuns;
+import io.quorate.results.run.ForkLedger;
 import io.quorate.results.run.Measure;
-import io.quorate.results.run.PeerSeries;
+import io.quorate.results.run.Parameters;
 import io.quorate.results.run.RecordedRun;
 import io.quorate.results.run.RunJournal;
 import io.quorate.results.run.Series;
@@ -26,14 +28,23 @@ public final class RunNotes {
     public static List<String> of(final RecordedRun run) {
         final RunJournal journal = RunJournal.read(run.path());
         final List<String> notes = new ArrayList<>(journal.notes());
-        journal.failures().forEach(failure -> notes.add(failure.note()));
+        if (run.isFinished()) {
+            journal.failures().forEach(failure -> notes.add(failure.note()));
+        } else {
+            notes.add("the run is INCOMPLETE, so cells may lack forks or be missing");
+            journal.failures().forEach(failure -> notes.add(
+                    "a fork of " + failure.title() + " failed (" + failure.reason() + ")"));
+        }
         final List<String> missed = run.series().stream().filter(Series::missedItsRate)
                 .map(series -> load(series, run)).toList();
         if (!missed.isEmpty()) {
             notes.add("the offered rate was not reached at " + String.join(", ", missed)
                     + ", so those latencies include the wait in a growing queue");
         }
-        run.trials().stream().flatMap(trial -> formerMethod(trial).stream()).forEach(notes::add);
+        run.trials().stream().flatMap(trial -> EarlierRuns.formerMethod(trial).stream())
+                .forEach(notes::add);
+        notes.addAll(ForkLedger.read(run.path()).notes());
+        run.coldForks().ifPresent(notes::add);
         untimed(run).ifPresent(notes::add);
         final List<Trial> trials = run.trials().stream()
                 .filter(trial -> !trial.flags().contains(Trial.WARMUP)).toList();
@@ -67,7 +78,7 @@ public final class RunNotes {
     /** Names the settings of one benchmark that no table shows, as their trials were missed. */
     private static List<String> missingFigures(final List<Trial> trials) {
         final Set<String> varying =
-                Series.varying(trials.stream().map(Trial::params).distinct().toList());
+                Parameters.varying(trials.stream().map(Trial::params).distinct().toList());
         final Set<Map<String, String>> measured =
                 trials.stream().filter(Trial::isMeasured).map(Trial::params).collect(toSet());
         return trials.stream().filter(trial -> trial.flags().contains(Trial.MISSED)
@@ -79,7 +90,7 @@ public final class RunNotes {
         final Map<String, String> setting = new TreeMap<>(trial.params());
         setting.keySet().retainAll(varying);
         return Series.titleOf(trial.benchmark()) + " has no figure"
-                + (setting.isEmpty() ? "" : " for " + Series.text(setting))
+                + (setting.isEmpty() ? "" : " for " + Parameters.text(setting))
                 + ", because all of its trials were left out; use a longer election timeout or a"
                 + " quieter host";
     }
@@ -87,20 +98,6 @@ public final class RunNotes {
     private static String load(final Series series, final RecordedRun run) {
         final Set<String> names = Series.varying(series.benchmark(), run.series());
         names.add("rate");
-        return Series.text(series.params(names));
-    }
-
-    /** Recognizes a trial of an earlier version by its name, or by having the run's own seed. */
-    private static Optional<String> formerMethod(final Trial trial) {
-        if (trial.benchmark().equals(PeerSeries.FORMER_FAILOVER)) {
-            return Optional.of("an earlier version of the suite killed these leaders while the JIT"
-                    + " compilers were still running, which makes a failover longer");
-        }
-        return trial.benchmark().startsWith("io.quorate.benchmarks.")
-                && Long.toString(trial.seed()).equals(trial.params().get("seed"))
-                        ? Optional.of("an earlier version of the suite timed these trials: all its"
-                                + " forks used the same random numbers, its faults were in step"
-                                + " with the leader checks, and its detect phase ended later")
-                        : Optional.empty();
+        return Parameters.text(series.params(names));
     }
 }

@@ -2,7 +2,6 @@ package io.quorate.results.compare;
 
 import io.quorate.results.run.Series;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -20,8 +19,8 @@ import java.util.stream.Stream;
  * tells its rows apart; one that is constant within each run is a setting of that run, and if it
  * differs between the runs it is what is being compared.
  * <pre>
- *   A: window=1 heartbeatMs=50, window=64 heartbeatMs=50      window varies: rows meet on it
- *   B: window=1 heartbeatMs=10, window=64 heartbeatMs=10      heartbeatMs is what is compared
+ *   A: window=1 heartbeat=50ms, window=64 heartbeat=50ms    window varies: rows meet on it
+ *   B: window=1 heartbeat=10ms, window=64 heartbeat=10ms    heartbeat is what is compared
  * </pre>
  */
 final class SeriesMatcher {
@@ -29,8 +28,6 @@ final class SeriesMatcher {
     record Pair(SortedMap<String, String> key, Series a, Series b) {}
 
     private record Place(String benchmark, String metric, SortedMap<String, String> key) {}
-
-    private static final String CHECK_INTERVAL = "checkIntervalMs";
 
     private final List<Pair> pairs = new ArrayList<>();
     private final List<Series> onlyA = new ArrayList<>();
@@ -45,8 +42,6 @@ final class SeriesMatcher {
             final List<Series> b) {
         final Map<Place, Series> ofA = placed(someOfA, a, b);
         final Map<Place, Series> ofB = placed(someOfB, a, b);
-        spreadBaselines(ofA, a, ofB);
-        spreadBaselines(ofB, b, ofA);
         ofA.forEach((place, series) -> {
             final Series partner = ofB.remove(place);
             if (partner == null) {
@@ -56,23 +51,6 @@ final class SeriesMatcher {
             }
         });
         onlyB.addAll(ofB.values());
-    }
-
-    /** Lets commits without leader checks meet each check interval that the other run has. */
-    private static void spreadBaselines(final Map<Place, Series> own, final List<Series> run,
-            final Map<Place, Series> other) {
-        final Set<Place> spread = new HashSet<>();
-        for (final Place place : other.keySet()) {
-            final SortedMap<String, String> key = new TreeMap<>(place.key());
-            key.replace(CHECK_INTERVAL, "0");
-            final Place baseline = new Place(place.benchmark(), place.metric(), key);
-            if (!other.containsKey(baseline) && own.containsKey(baseline)
-                    && !Series.varying(place.benchmark(), run).contains(CHECK_INTERVAL)) {
-                own.put(place, own.get(baseline));
-                spread.add(baseline);
-            }
-        }
-        own.keySet().removeAll(spread);
     }
 
     List<Pair> pairs() {

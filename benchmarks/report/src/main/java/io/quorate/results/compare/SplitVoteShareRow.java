@@ -1,6 +1,7 @@
 package io.quorate.results.compare;
 
 import io.quorate.results.run.Measure;
+import io.quorate.results.run.Parameters;
 import io.quorate.results.run.RecordedRun;
 import io.quorate.results.run.Series;
 import io.quorate.results.run.Trial;
@@ -71,7 +72,7 @@ public record SplitVoteShareRow(
 
     /** Describes this row in one line, for the foot of a table. */
     String sentence() {
-        final String parameters = key.isEmpty() ? "" : " " + Series.text(key);
+        final String parameters = key.isEmpty() ? "" : " " + Parameters.text(key);
         return benchmark + parameters + ": more than one round of votes in "
                 + manyA + " of " + trialsA + " trials of A and " + manyB + " of " + trialsB
                 + " of B (Fisher's p = " + FigureFormat.ratio(p) + ")";

@@ -2,6 +2,8 @@ package io.quorate.results.election;
 
 import io.quorate.results.network.Link;
 import io.quorate.results.network.Network;
+import io.quorate.results.run.Parameters;
+import io.quorate.results.run.Quantity;
 import io.quorate.results.stats.Quantiles;
 import java.util.Arrays;
 import java.util.Map;
@@ -35,7 +37,7 @@ public record ElectionModel(int nodes, int survivors, double timeoutMin, double 
     private static final double SPLIT_VOTE_MAX = 0.999;
     private static final Set<String> SILENCES = Set.of("crash", "pause", "partition", "one-way");
     private static final Map<String, String> BY_SILENCE = Map.of(
-            "detector", "election-timeout", "evidence", "timeout");
+            "detector", "election-timeout", "detector.link", "none");
 
     /** The model of the thesis itself, with one latency for all pairs. */
     public ElectionModel(final int nodes, final int survivors, final double timeoutMin,
@@ -51,22 +53,21 @@ public record ElectionModel(int nodes, int survivors, double timeoutMin, double 
      * equal timeouts: the noise of the host decides such an election, and the model has none.
      */
     public static Optional<ElectionModel> of(final Map<String, String> params) {
-        final String min = params.getOrDefault("electionTimeoutMinMs", "");
-        final String max = params.getOrDefault("electionTimeoutMaxMs", "");
-        if (!min.matches("\\d+") || !max.matches("\\d+") || !isTimed(params)) {
+        final String[] ends = params.getOrDefault(Parameters.TIMEOUT, "").split("\\.\\.", -1);
+        if (ends.length != 2 || !isTimed(params)) {
             return Optional.empty();
         }
         final int nodes = Integer.parseInt(params.getOrDefault("nodes", "3"));
         return Network.of(params).map(network -> new ElectionModel(nodes, nodes - 1,
-                Double.parseDouble(min), Double.parseDouble(max), heartbeatOf(params),
+                Quantity.millis(ends[0]), Quantity.millis(ends[1]), heartbeatOf(params),
                 LOOPBACK_MS + network.links(nodes).stream().mapToLong(Link::meanOneWayNs).average()
-                        .orElse(0) / 1e6, 0, network, "ranked".equals(params.get("election"))))
+                        .orElse(0) / 1e6, 0, network, !"random".equals(params.get("election"))))
                 .filter(model -> model.splitVote() < SPLIT_VOTE_MAX);
     }
 
     /** The milliseconds between a leader's messages: under load, each command is one. */
     public static double heartbeatOf(final Map<String, String> params) {
-        final double heartbeat = Double.parseDouble(params.getOrDefault("heartbeatMs", "0"));
+        final double heartbeat = Quantity.millis(params.getOrDefault(Parameters.HEARTBEAT, "0"));
         final double rate = Double.parseDouble(params.getOrDefault("rate", "0"));
         return rate > 0 ? Math.min(heartbeat, 1_000 / rate) : heartbeat;
     }

@@ -31,8 +31,8 @@ public record Network(String name, List<String> members, String client, Link bet
         Map<String, Link> pairs) {
     /** The parameter that names a network. */
     public static final String KEY = "network";
-    /** The parameter that sets the round trip between all sites, in milliseconds. */
-    public static final String ROUND_TRIP = "roundTripMs";
+    /** The parameter that sets the round trip between all sites, such as 70ms. */
+    public static final String ROUND_TRIP = "round-trip";
     /** Stands for the client where a member's id is asked for. */
     public static final int CLIENT = 0;
     /** The longest round trip, and the most jitter, in milliseconds. */
@@ -62,7 +62,7 @@ public record Network(String name, List<String> members, String client, Link bet
     /** Returns the network of a recorded benchmark; empty if its parameter holds only a name. */
     public static Optional<Network> of(final Map<String, String> params) {
         return parse(params.getOrDefault(KEY, NONE.name)).map(network ->
-                network.withRoundTripMs(Integer.parseInt(params.getOrDefault(ROUND_TRIP, "0"))));
+                network.withRoundTrip(params.getOrDefault(ROUND_TRIP, "0")));
     }
 
     /** Returns whether the parameters of a benchmark ask for any network. */
@@ -92,11 +92,14 @@ public record Network(String name, List<String> members, String client, Link bet
      *
      * @throws IllegalArgumentException if it is out of range, or there is only one site
      */
-    public Network withRoundTripMs(final int millis) {
-        if (millis < 0 || millis > MILLIS_MAX) {
-            throw new IllegalArgumentException(
-                    ROUND_TRIP + " must be 0 to " + MILLIS_MAX + ", not " + millis);
+    public Network withRoundTrip(final String duration) {
+        if (!duration.matches("0|\\d{1,3}ms|1000ms|1s")) {
+            throw new IllegalArgumentException(ROUND_TRIP + " must be whole milliseconds from 0 to"
+                    + " 1s, such as 70ms, not '" + duration
+                    + "'; for fractions, use a network file");
         }
+        final int millis =
+                duration.equals("1s") ? MILLIS_MAX : Integer.parseInt(duration.replace("ms", ""));
         if (millis == 0) {
             return this;
         }
@@ -161,7 +164,7 @@ public record Network(String name, List<String> members, String client, Link bet
     /** Names the longest round trip, for a sentence that says what a timeout must exceed. */
     public String describeRoundTrip(final int nodes) {
         final String millis = Link.millis(longestRoundTripNs(nodes));
-        return members.isEmpty() ? ROUND_TRIP + "=" + millis
+        return members.isEmpty() ? ROUND_TRIP + "=" + millis + "ms"
                 : "the " + millis + " ms that a round trip can take on " + name;
     }
 
@@ -175,7 +178,7 @@ public record Network(String name, List<String> members, String client, Link bet
     /** Returns the parameters that give a benchmark this network; none for {@link #NONE}. */
     public Map<String, String> params() {
         return isNone() ? Map.of()
-                : members.isEmpty() ? Map.of(ROUND_TRIP, Link.millis(between.roundTripNs()))
+                : members.isEmpty() ? Map.of(ROUND_TRIP, Link.millis(between.roundTripNs()) + "ms")
                 : Map.of(KEY, toString());
     }
 

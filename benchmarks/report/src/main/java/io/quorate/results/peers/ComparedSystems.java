@@ -4,8 +4,10 @@ import io.quorate.results.Json;
 import io.quorate.results.Links;
 import io.quorate.results.compare.NetworkSetup;
 import io.quorate.results.run.JmhJson;
+import io.quorate.results.run.Parameters;
 import io.quorate.results.run.PeerSeries;
 import io.quorate.results.run.PeerSeries.Figure;
+import io.quorate.results.run.Quantity;
 import io.quorate.results.run.RecordedRun;
 import io.quorate.results.run.Series;
 import io.quorate.results.stats.FigureFormat;
@@ -144,5 +146,10 @@ public record ComparedSystems(RecordedRun run, List<Map<String, String>> failed,
         return secondaries.stream().filter(each -> each.name().equals(metric)
                 && each.params().entrySet().containsAll(params.entrySet()))
                 .mapToDouble(JmhJson.Secondary::score);
+    }
+
+    /** Returns the milliseconds after which the systems of a failover suspect their leader. */
+    public long timeoutMs() {
+        return (long) Quantity.millis(setting(Parameters.TIMEOUT));
     }
 }

@@ -2,8 +2,10 @@ package io.quorate.results.peers;
 
 import io.quorate.results.TextTable;
 import io.quorate.results.run.Measure;
+import io.quorate.results.run.Parameters;
 import io.quorate.results.run.PeerSeries;
 import io.quorate.results.run.PeerSeries.Figure;
+import io.quorate.results.run.Quantity;
 import io.quorate.results.run.Series;
 import io.quorate.results.run.Trial;
 import io.quorate.results.stats.FigureFormat;
@@ -182,6 +184,6 @@ public record FailoverTable(ComparedSystems systems) {
     }
 
     private static long limitNs(final Series times) {
-        return trialLimit(Integer.parseInt(times.params().get("electionTimeoutMs"))).toNanos();
+        return trialLimit((int) Quantity.millis(times.params().get(Parameters.TIMEOUT))).toNanos();
     }
 }

@@ -111,7 +111,7 @@ public record Headline(String title, String run, String durability, double unit,
     private List<String> row(final ComparedSystems systems, final String link) {
         final Map.Entry<String, Figure> best = best(systems).orElseThrow();
         final String timing = !run.equals(FailoverTable.RUN) ? ""
-                : ", at a timeout of " + systems.setting("electionTimeoutMs") + " ms";
+                : ", at a timeout of " + systems.timeoutMs() + " ms";
         return List.of("[" + title + timing + "](" + link + ")",
                 figures.apply(systems, ComparedSystems.OURS).map(this::shown).orElse("none"),
                 ComparedSystems.title(best.getKey()), shown(best.getValue()), verdict(systems),

@@ -22,6 +22,8 @@ public record BenchmarkMetric(String name, Unit unit, List<Double> quantiles, bo
         NANOS,
         /** Operations per second: more is better. */
         OPS_PER_SECOND,
+        /** Unwanted events per minute: less is better. */
+        PER_MINUTE,
         /** A time by that of the same machine's floor: less is better. */
         TIMES_FLOOR,
         /** A rate by that of the same machine's floor: more is better. */
@@ -48,6 +50,10 @@ public record BenchmarkMetric(String name, Unit unit, List<Double> quantiles, bo
 
     public static BenchmarkMetric latency() {
         return new BenchmarkMetric("latency", Unit.NANOS, LONG_TAIL, false);
+    }
+
+    static BenchmarkMetric sampledTime() {
+        return new BenchmarkMetric("sampled time", Unit.NANOS, LONG_TAIL, false);
     }
 
     static BenchmarkMetric singleShot() {

@@ -7,7 +7,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -16,6 +15,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.apache.commons.io.file.PathUtils;
 
 /**
  * Merges what each JVM of a run wrote into the files of the run, and numbers the forks: the
@@ -43,9 +43,17 @@ final class ForkOutputMerger {
         ParameterColumns.addTo(run.resolve(IterationNoise.FILE));
     }
 
-    /** Deletes the parts, whose contents are in the merged files. */
+    /** Deletes the parts, whose contents are in the merged files; of a plan, only the timelines. */
     void clear() {
-        deleteTree(parts);
+        if (!Files.exists(run.resolve(RunFolder.PLAN))) {
+            deleteTree(parts);
+            return;
+        }
+        try {
+            children(parts).forEach(part -> deleteTree(part.resolve(Timeline.PART)));
+        } catch (final IOException e) {
+            throw Json.unreadable(parts, e);
+        }
     }
 
     private void mergeTrials(final List<Path> byStart) throws IOException {
@@ -122,12 +130,9 @@ final class ForkOutputMerger {
 
     /** Deletes a directory with all that is in it, if it is there. */
     static void deleteTree(final Path top) {
-        if (!Files.exists(top)) {
-            return;
-        }
-        try (Stream<Path> tree = Files.walk(top)) {
-            for (final Path path : tree.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(path);
+        try {
+            if (Files.exists(top)) {
+                PathUtils.delete(top);
             }
         } catch (final IOException e) {
             throw new ResultsException("cannot delete " + top + ": " + Json.reason(e)

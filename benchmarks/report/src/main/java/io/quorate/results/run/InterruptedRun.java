@@ -28,29 +28,30 @@ public final class InterruptedRun {
      */
     public static Optional<InterruptedRun> newest(final Path results, final String name,
             final List<String> commandLine, final Git git) {
-        final Path runs = results.resolve("runs");
-        if (!Files.isDirectory(runs)) {
-            return Optional.empty();
-        }
-        try (Stream<Path> folders = Files.list(runs)) {
-            return folders
-                    .filter(folder -> Files.exists(folder.resolve(RunFolder.INCOMPLETE)))
-                    .filter(folder -> isOf(folder, name, commandLine, git))
-                    .max(Path::compareTo)
+        return named(results, name).filter(run -> !run.isFinished()).filter(run -> {
+            final RunInfo info = RunInfo.read(run.run);
+            return commandLine.equals(info.commandLine()) && info.git().equals(git);
+        }).findFirst();
+    }
+
+    /** Returns all runs of that name, also the finished ones, from the newest to the oldest. */
+    public static Stream<InterruptedRun> named(final Path results, final String name) {
+        return all(results).filter(each -> RunInfo.read(each.run).name().equals(name));
+    }
+
+    /** Returns the runs of all names, in the same order. */
+    public static Stream<InterruptedRun> all(final Path results) {
+        try {
+            return ForkOutputMerger.children(results.resolve("runs")).reversed().stream()
+                    .filter(folder -> Files.exists(folder.resolve(RunInfo.FILE)))
                     .map(InterruptedRun::new);
         } catch (final IOException e) {
-            throw new ResultsException("cannot list " + runs + ": " + Json.reason(e), e);
+            throw Json.unreadable(results.resolve("runs"), e);
         }
     }
 
-    private static boolean isOf(final Path folder, final String name,
-            final List<String> commandLine, final Git git) {
-        if (!Files.exists(folder.resolve(RunInfo.FILE))) {
-            return false;                    // interrupted as it began
-        }
-        final RunInfo info = RunInfo.read(folder);
-        return info.name().equals(name) && commandLine.equals(info.commandLine())
-                && info.git().equals(git);
+    public boolean isFinished() {
+        return !Files.exists(run.resolve(RunFolder.INCOMPLETE));
     }
 
     /** The run's folder. */

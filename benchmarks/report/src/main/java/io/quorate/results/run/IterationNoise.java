@@ -109,7 +109,8 @@ public record IterationNoise(String benchmark, SortedMap<String, String> params,
                 }
             }
             final int rest = first + HOST.size();
-            return new IterationNoise(cells.get(0), TrialCsvFormat.params(cells.get(1)),
+            return new IterationNoise(cells.get(0),
+                    TrialCsvFormat.params(cells.get(0), cells.get(1)),
                     Integer.parseInt(cells.get(2)), Integer.parseInt(cells.get(3)),
                     new TreeSet<>(TrialCsvFormat.words(cells.get(4))), cells.get(5),
                     new Disturbance(Long.parseLong(cells.get(6)), host,

@@ -11,7 +11,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.BiFunction;
+import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Reads what JMH 1.37 writes with {@code -rf json}, as far as a comparison needs it: name, mode,
@@ -37,14 +40,55 @@ public final class JmhJson {
 
     /** Every result of a file, in its order. */
     public static List<Series> read(final Path file) {
-        return new JmhJson(file).results(Json.tree(file));
+        return new JmhJson(file).results(Json.tree(file), List.of());
+    }
+
+    /**
+     * Reads a file of plain JMH. Its number of threads counts as a parameter, and so does any other
+     * condition in which its results differ.
+     */
+    static List<Series> readPlain(final Path file) {
+        final JsonNode root = Json.tree(file);
+        return new JmhJson(file).results(root, Stream.concat(Stream.of("threads"),
+                Stream.of("jdkVersion", "jvm", "jvmArgs", "measurementBatchSize")
+                        .filter(field -> root.valueStream().map(result -> List.of(
+                                result.path("benchmark"), result.path(field))).distinct().count()
+                                > root.valueStream().map(result -> result.path("benchmark"))
+                                        .distinct().count()))
+                .toList());
+    }
+
+    /** Returns the names of the secondary metrics in a file that no series has. */
+    static List<String> unreadMetrics(final Path file) {
+        return Json.tree(file).valueStream()
+                .flatMap(result -> result.path("secondaryMetrics").propertyNames().stream())
+                .filter(name -> !name.equals(ACHIEVED) && !name.matches(".*p[01]\\.\\d+"))
+                .distinct().toList();
+    }
+
+    /** Replaces the parameters of each result in a file, given its benchmark and JMH's own. */
+    public static void replaceParams(final Path file,
+            final BiFunction<String, Map<String, String>, Map<String, String>> replacement) {
+        final JsonNode root = Json.tree(file);
+        for (final JsonNode result : root) {
+            if (result.has("params")) {
+                final Map<String, String> params =
+                        replacement.apply(result.path("benchmark").asString(""), params(result));
+                params.forEach(((ObjectNode) result).putObject("params")::put);
+            }
+        }
+        Json.write(file, root);
+    }
+
+    private static SortedMap<String, String> today(final JsonNode result) {
+        return EarlierRuns.params(result.path("benchmark").asString(""), params(result));
     }
 
     /** Returns the secondary metrics of all forks that have ended in a run's folder. */
     public static List<Secondary> secondaries(final Path run) {
         return RecordedRun.readJmhFiles(run, Json::tree).stream().flatMap(JsonNode::valueStream)
                 .flatMap(result -> result.path("secondaryMetrics").propertyStream()
-                        .map(metric -> new Secondary(params(result), metric.getKey(),
+                        .map(metric -> new Secondary(today(result), metric.getKey(),
                                 metric.getValue().path("score").asDouble(Double.NaN))))
                 .toList();
     }
@@ -58,22 +102,27 @@ public final class JmhJson {
         }
     }
 
-    private List<Series> results(final JsonNode root) {
+    private List<Series> results(final JsonNode root, final List<String> fields) {
         if (!root.isArray()) {
             throw foreign("the document is not an array of results");
         }
         final List<Series> series = new ArrayList<>();
         for (final JsonNode result : root) {
-            series.add(series(result));
+            final SortedMap<String, String> params = today(result);
+            fields.stream().filter(result::has).forEach(field -> params.put(
+                    params.containsKey(field) ? "jmh." + field : field,
+                    result.get(field).isContainer() ? result.get(field).toString()
+                            : result.get(field).asString()));
+            series.add(series(result, params));
         }
         return series;
     }
 
-    private Series series(final JsonNode result) {
+    private Series series(final JsonNode result, final SortedMap<String, String> params) {
         final String benchmark = text(result, "benchmark");
         final JsonNode achieved = result.path("secondaryMetrics").path(ACHIEVED);
         if (!achieved.isMissingNode()) {
-            return new Series(benchmark, params(result), BenchmarkMetric.throughput(),
+            return new Series(benchmark, params, BenchmarkMetric.throughput(),
                     values(achieved.path("rawData"), 1, benchmark));
         }
         final String mode = text(result, "mode");
@@ -82,14 +131,14 @@ public final class JmhJson {
         final Observations observations = mode.equals("sample")
                 ? counts(metric.path("rawDataHistogram"), factor, benchmark)
                 : values(metric.path("rawData"), factor, benchmark);
-        return new Series(benchmark, params(result), metric(mode), observations);
+        return new Series(benchmark, params, metric(mode), observations);
     }
 
     private BenchmarkMetric metric(final String mode) {
         return switch (mode) {
             case "thrpt" -> BenchmarkMetric.throughput();
             case "avgt" -> BenchmarkMetric.averageTime();
-            case "sample" -> BenchmarkMetric.latency();
+            case "sample" -> BenchmarkMetric.sampledTime();
             case "ss" -> BenchmarkMetric.singleShot();
             default -> throw foreign("'" + mode + "' is not a JMH mode");
         };
@@ -99,7 +148,7 @@ public final class JmhJson {
         final SortedMap<String, String> params = new TreeMap<>();
         result.path("params").properties().forEach(
                 param -> params.put(param.getKey(), param.getValue().asString("")));
-        return Spellings.unpacked(params);
+        return params;
     }
 
     /**

@@ -60,7 +60,9 @@ public enum Measure {
     /** How often a healthy leader was replaced while the trial waited for its fault. */
     NEEDLESS_ELECTIONS(Kind.COUNT),
     /** For how long those were counted. */
-    WATCHED_NS(Kind.MARK);
+    WATCHED_NS(Kind.MARK),
+    /** How long the measured step of a missed trial took, which no figure includes. */
+    MISSED_NS(Kind.MARK);
 
     /** What a measure is good for. */
     enum Kind {

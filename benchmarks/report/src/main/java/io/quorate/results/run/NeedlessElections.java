@@ -1,9 +1,10 @@
 package io.quorate.results.run;
 
+import io.quorate.results.stats.Interval;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.apache.commons.statistics.distribution.GammaDistribution;
 
 /**
  * How often a healthy leader was replaced while trials waited for their faults.
@@ -18,7 +19,7 @@ public record NeedlessElections(long count, long watchedNs) {
     }
 
     /** Adds up these trials, but for those of the warm-up. */
-    public static Optional<NeedlessElections> of(final Stream<Trial> trials) {
+    private static Optional<NeedlessElections> of(final Stream<Trial> trials) {
         return trials.filter(trial -> !trial.flags().contains(Trial.WARMUP)
                 && trial.get(Measure.WATCHED_NS).isPresent())
                 .map(trial -> new NeedlessElections(trial.get(Measure.NEEDLESS_ELECTIONS).orElse(0),
@@ -27,14 +28,13 @@ public record NeedlessElections(long count, long watchedNs) {
                         a.watchedNs + b.watchedNs));
     }
 
-    public double perMinute() {
-        return count * 60e9 / watchedNs;
-    }
-
-    @Override
-    public String toString() {
-        final double seconds = watchedNs / 1e9;
-        return count + " in " + String.format(Locale.ROOT, seconds < 2 ? "%.1f" : "%.0f", seconds)
-                + " s";
+    /** Returns their rate, with the exact 95 % interval of a Poisson count. */
+    public Interval perMinute() {
+        final double tail = (1 - Interval.CONFIDENCE) / 2;
+        return new Interval(count,
+                count == 0 ? 0 : GammaDistribution.of((double) count, 1)
+                        .inverseCumulativeProbability(tail),
+                GammaDistribution.of(count + 1.0, 1).inverseSurvivalProbability(tail))
+                .dividedBy(watchedNs / 60e9);
     }
 }

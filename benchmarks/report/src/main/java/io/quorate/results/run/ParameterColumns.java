@@ -7,7 +7,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.SortedMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -22,12 +21,10 @@ public final class ParameterColumns {
      * Returns a table with these columns added at its right.
      *
      * @param lines  its header and its rows
-     * @param params those of each row
+     * @param rows   the parameters of each row
      */
     public static String added(final List<String> lines,
-            final List<? extends Map<String, String>> params) {
-        final List<SortedMap<String, String>> rows =
-                params.stream().map(Spellings::ofMember).toList();
+            final List<? extends Map<String, String>> rows) {
         final List<String> names =
                 rows.stream().flatMap(row -> row.keySet().stream()).distinct().sorted().toList();
         final StringBuilder text =
@@ -48,7 +45,8 @@ public final class ParameterColumns {
             final List<String> lines = Files.readAllLines(file);
             final int column = Csv.split(lines.get(0)).indexOf("params");
             AtomicFileWriter.replace(file, added(lines, lines.stream().skip(1)
-                    .map(line -> TrialCsvFormat.params(Csv.split(line).get(column))).toList()));
+                    .map(line -> TrialCsvFormat.params(Csv.split(line).get(0),
+                            Csv.split(line).get(column))).toList()));
         }
     }
 }

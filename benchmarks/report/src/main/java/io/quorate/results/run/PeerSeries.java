@@ -9,9 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedMap;
 import java.util.StringJoiner;
-import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** Finds the figures of each system among the series that {@code quorate peers} has recorded. */
@@ -40,12 +38,8 @@ public final class PeerSeries {
     /** JMH's secondary metric with the share of all processors that other work took. */
     public static final String OTHERS = "noise.others";
 
-    public static final String FORMER_FAILOVER = "io.quorate.peers.Failover";
-
     private static final double COMPILING = 0.1;         // of one processor
     private static final String LAYOUT = "layout";
-    private static final Map<String, String> FORMER_NAMES = Map.of(
-            "io.quorate.peers.Commits", COMMITS, FORMER_FAILOVER, FAILOVER);
 
     private final List<Series> all;
 
@@ -81,20 +75,6 @@ public final class PeerSeries {
     /** Looks among these series. */
     public PeerSeries(final List<Series> all) {
         this.all = all;
-    }
-
-    /**
-     * Names a series the same way whichever version recorded it, so that old and new runs can be
-     * compared. Only a system with several layouts keeps that parameter.
-     */
-    static Series normalized(final Series series) {
-        final SortedMap<String, String> params = new TreeMap<>(series.params());
-        params.remove(LAYOUT, ONLY_LAYOUT);
-        final String benchmark = FORMER_NAMES.getOrDefault(series.benchmark(), series.benchmark());
-        if (benchmark.equals(FAILOVER)) {
-            params.putIfAbsent("fault", "kill9");
-        }
-        return new Series(benchmark, params, series.metric(), series.observations());
     }
 
     /**

@@ -40,8 +40,22 @@ public record Quantity(BigDecimal amount, String unit) {
         return unit.isEmpty() ? Optional.of(new Quantity(number, "")) : Optional.empty();
     }
 
-    /** The amount without needless digits. */
-    public String digits() {
-        return amount.stripTrailingZeros().toPlainString();
+    /** Returns the milliseconds of a duration, or of a range's beginning; 0 for a word. */
+    public static double millis(final String text) {
+        return of(text.replaceFirst("\\.\\..*", "")).map(time -> time.amount.doubleValue())
+                .orElse(0.0);
+    }
+
+    /** Formats a duration as a whole number of the largest unit up to seconds. */
+    @Override
+    public String toString() {
+        final BigDecimal plain = amount.stripTrailingZeros();
+        if (!unit.equals(MILLISECONDS) || plain.signum() == 0) {
+            return plain.toPlainString() + (unit.equals("bytes") ? "B" : "");
+        }
+        return plain.scale() > 3 ? plain.movePointRight(6).toBigInteger() + "ns"
+                : plain.scale() > 0 ? plain.movePointRight(3).toBigInteger() + "us"
+                : plain.scale() > -3 ? plain.toBigInteger() + "ms"
+                : plain.movePointLeft(3).toBigInteger() + "s";
     }
 }

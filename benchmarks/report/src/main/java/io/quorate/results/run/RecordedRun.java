@@ -1,8 +1,10 @@
 package io.quorate.results.run;
 
+import io.quorate.results.AtomicFileWriter;
 import io.quorate.results.Json;
 import io.quorate.results.ResultsException;
 import io.quorate.results.host.Environment;
+import io.quorate.results.network.Network;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -10,11 +12,11 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
@@ -31,6 +33,7 @@ public record RecordedRun(Path path, RunInfo info, Environment environment, List
     public static final String PEER_TABLES = "peers.txt";
 
     private static final int NAME_MAX = 1000;
+    private static final int BUSY_PERCENT = 30;
 
     /**
      * Reads a run.
@@ -39,11 +42,10 @@ public record RecordedRun(Path path, RunInfo info, Environment environment, List
      *             JSON file of plain JMH.
      */
     public static RecordedRun open(final Path path) {
-        if (Files.isRegularFile(path)
-                && path.toString().toLowerCase(Locale.ROOT).endsWith(".json")) {
-            return ofJmh(path);
+        final Path run = locate(path);
+        if (Files.isRegularFile(run)) {
+            return ofJmh(run);
         }
-        final Path run = Files.isRegularFile(path) ? pointedAt(path) : path;
         if (!Files.isRegularFile(run.resolve(RunInfo.FILE))) {
             throw new ResultsException(run + " is not a run folder: it has no " + RunInfo.FILE
                     + "; name a folder in results/runs");
@@ -55,6 +57,72 @@ public record RecordedRun(Path path, RunInfo info, Environment environment, List
         Checksums.verify(run);
         return new RecordedRun(
                 run, RunInfo.read(run), Environment.read(run), SeriesReader.read(run));
+    }
+
+    /** Reads a run as {@link #open} does; of an unfinished one, the forks that have ended. */
+    public static RecordedRun openSoFar(final Path path) {
+        final Path run = locate(path);
+        if (!Files.exists(run.resolve(RunFolder.INCOMPLETE))) {
+            return open(run);
+        }
+        final Path copy = run.resolve(RunFolder.SO_FAR);     // the run may still be writing
+        ForkOutputMerger.deleteTree(copy);
+        try {
+            for (final Path file : ForkOutputMerger.children(run)) {
+                if (file.getFileName().toString().matches(".*\\.json|INCOMPLETE")) {
+                    Files.copy(file, Files.createDirectories(copy).resolve(file.getFileName()));
+                }
+            }
+            Files.createDirectory(copy.resolve("jmh"));
+        } catch (final IOException e) {
+            throw AtomicFileWriter.unwritable(copy, e);
+        }
+        ForkLedger.takeOver(run, ForkLedger.read(run).forks(), copy);
+        return RunFolder.reopened(copy, RunInfo.read(copy)).soFar();
+    }
+
+    /** Returns whether the run has all the forks that it was to have. */
+    public boolean isFinished() {
+        return !Files.exists(path.resolve(RunFolder.INCOMPLETE));
+    }
+
+    /** Returns the folder in which the run's report belongs. */
+    public Path folder() {
+        return isOfPlainJmh() || path.endsWith(RunFolder.SO_FAR) ? path.resolveSibling("") : path;
+    }
+
+    /** Says in how many forks of a rate the JIT compiler was at work for half of the time. */
+    public Optional<String> coldForks() {
+        final Map<String, Long> spareNs = IterationNoise.read(path.resolve(IterationNoise.FILE))
+                .stream().filter(row -> row.isMeasured() && isOfRate(row)
+                        && !Network.isAskedFor(row.params()))    // which would set the rate
+                .collect(Collectors.toMap(row -> row.benchmark() + row.params() + row.fork(),
+                        row -> row.disturbance().durationNs() / 2 - row.disturbance().jitNs(),
+                        Long::sum));
+        final long cold = spareNs.values().stream().filter(ns -> ns <= 0).count();
+        return cold == 0 ? Optional.empty() : Optional.of("the warm-up was too short in " + cold
+                + " of " + spareNs.size() + " forks, where the JIT compiler still worked for half"
+                + " of the time, so their throughput is probably too low");
+    }
+
+    /**
+     * Says how much other work took from the iterations of a rate, if that was much. It holds only
+     * for members on one thread, as others compete for the processors themselves.
+     */
+    public Optional<String> busyForks() {
+        final double percent = IterationNoise.read(path.resolve(IterationNoise.FILE)).stream()
+                .filter(row -> row.isMeasured() && isOfRate(row))
+                .mapToDouble(row -> Stream.of("steal_percent", "cpu_pressure_percent")
+                        .mapToDouble(name -> row.disturbance().host().getOrDefault(name, 0.0))
+                        .sum())
+                .average().orElse(0);
+        return percent < BUSY_PERCENT ? Optional.empty() : Optional.of("the machine was too busy,"
+                + " as tasks waited for a processor " + Math.round(percent) + " % of the time");
+    }
+
+    private boolean isOfRate(final IterationNoise row) {
+        return series.stream().anyMatch(
+                each -> each.benchmark().equals(row.benchmark()) && each.metric().isAverage());
     }
 
     /** Such a file tells the scores and the JVM, but nothing of the machine. */
@@ -112,7 +180,10 @@ public record RecordedRun(Path path, RunInfo info, Environment environment, List
     public List<String> warnings() {
         final Optional<String> plain = Optional.of("a JSON file of JMH does not say on which"
                 + " machine it was measured").filter(warning -> isOfPlainJmh());
-        return Stream.of(syncWarning(), environment.sharedKernelWarning(), plain)
+        final Optional<String> unread = plain.map(_ -> JmhJson.unreadMetrics(path))
+                .filter(names -> !names.isEmpty())
+                .map(names -> "secondary metrics are left out: " + String.join(", ", names));
+        return Stream.of(syncWarning(), environment.sharedKernelWarning(), plain, unread)
                 .flatMap(Optional::stream).toList();
     }
 
@@ -136,17 +207,14 @@ public record RecordedRun(Path path, RunInfo info, Environment environment, List
         return Files.exists(file) ? TrialsCsvFile.read(file) : List.of();
     }
 
-    private static Path pointedAt(final Path pointer) {
+    /** Follows a file that holds the name of a run, such as {@code latest}. */
+    public static Path locate(final Path path) {
         try {
-            final String name = Files.size(pointer) > NAME_MAX ? ""
-                    : Files.readString(pointer, StandardCharsets.ISO_8859_1).strip();
-            if (!name.matches("[\\w./:-]+")) {
-                throw new ResultsException(pointer + " is a file, and does not contain the name of"
-                        + " a recorded run; name a folder in results/runs");
-            }
-            return pointer.resolveSibling(name);
+            final String name = !Files.isRegularFile(path) || Files.size(path) > NAME_MAX ? ""
+                    : Files.readString(path, StandardCharsets.ISO_8859_1).strip();
+            return name.matches("[\\w./:-]+") ? path.resolveSibling(name) : path;
         } catch (final IOException e) {
-            throw Json.unreadable(pointer, e);
+            throw Json.unreadable(path, e);
         }
     }
 

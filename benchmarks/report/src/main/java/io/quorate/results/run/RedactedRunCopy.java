@@ -70,6 +70,7 @@ public final class RedactedRunCopy {
             if (!run.environment().hosts().isEmpty()) {
                 hideLogins(next);
             }
+            ForkOutputMerger.deleteTree(next.resolve(RunPart.PARTS));
             RawForks.pack(next);
             Checksums.write(next);
             Files.move(next, to);
@@ -146,8 +147,8 @@ public final class RedactedRunCopy {
     private static void copyOne(final Path file, final Path to, final List<String> homes)
             throws IOException {
         final String name = file.getFileName().toString();
-        if (name.equals("report.html") || name.equals(RunFolder.LOG)) {
-            return;                          // one is made again, the other is full of paths
+        if (name.matches("report.*\\.(html|svg)") || name.equals(RunFolder.LOG)) {
+            return;                          // those are made again, and the log is full of paths
         }
         if (TEXTS.contains(name.substring(name.lastIndexOf('.') + 1))) {
             AtomicFileWriter.replace(to, shown(Files.readString(file), homes));

@@ -40,6 +40,9 @@ public final class RunFolder {
     public static final String LOG = "jmh.log";
 
     static final String INCOMPLETE = "INCOMPLETE";
+    /** The copy of a run's plan. Such a run keeps its parts, for the run of the edited plan. */
+    public static final String PLAN = "plan.toml";
+    static final String SO_FAR = "so-far";
     static final String LATEST = "latest";
 
     private static final DateTimeFormatter FOLDER_TIME = DateTimeFormatter
@@ -171,14 +174,18 @@ public final class RunFolder {
         }
     }
 
-    /** The file {@code jmh/NN.json} with that number, to be handed to JMH as its result file. */
+    /** The result file of the fork with that number, from 1. */
     public Path jmhFile(final int number) {
-        return path.resolve("jmh").resolve(String.format(Locale.ROOT, "%02d.json", number));
+        return jmhFile(path, number);
+    }
+
+    static Path jmhFile(final Path run, final int number) {
+        return run.resolve("jmh").resolve(String.format(Locale.ROOT, "%02d.json", number - 1));
     }
 
     /** The first {@link #jmhFile} that does not exist. */
     public Path nextJmhFile() {
-        return IntStream.iterate(0, i -> i + 1).mapToObj(this::jmhFile).filter(Files::notExists)
+        return IntStream.iterate(1, i -> i + 1).mapToObj(this::jmhFile).filter(Files::notExists)
                 .findFirst().orElseThrow();
     }
 
@@ -199,6 +206,7 @@ public final class RunFolder {
     public void seal() {
         try {
             new ForkOutputMerger(path).merge();
+            ForkOutputMerger.deleteTree(path.resolve(SO_FAR));
             MergedJmhJson.write(path);
             info.finished(utc(Instant.now()), HostNoiseSnapshot.now().since(noiseAtStart))
                     .write(path);

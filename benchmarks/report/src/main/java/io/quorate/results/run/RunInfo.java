@@ -81,6 +81,8 @@ public record RunInfo(
                     + " is missing one of the keys name, host, started_utc, settings, git, noise; "
                     + Json.REMEDY);
         }
-        return info;
+        return new RunInfo(info.schema, info.name, info.startedUtc, info.finishedUtc, info.host,
+                info.commandLine, EarlierRuns.settings(info.settings), info.seed, info.git,
+                info.jvmFlags, info.noise);
     }
 }

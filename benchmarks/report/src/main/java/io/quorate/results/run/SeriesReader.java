@@ -46,8 +46,15 @@ final class SeriesReader {
     /** Reads a result file that JMH has written by itself. */
     static List<Series> readJmh(final Path file) {
         final SeriesReader reader = new SeriesReader(null);
-        JmhJson.read(file).forEach(reader::add);
-        return List.copyOf(reader.byKey.values());
+        JmhJson.readPlain(file).forEach(reader::add);
+        return withDistinctTitles(List.copyOf(reader.byKey.values()));
+    }
+
+    private static List<Series> withDistinctTitles(final List<Series> all) {
+        return all.stream().map(series -> all.stream().noneMatch(other -> other.title()
+                .equals(series.title()) && !other.benchmark().equals(series.benchmark())) ? series
+                        : new Series(series.benchmark(), series.params(), series.metric(),
+                                series.observations(), series.benchmark())).toList();
     }
 
     static List<Series> read(final Path run) {
@@ -76,7 +83,8 @@ final class SeriesReader {
                 series -> PeerSeries.sustained(series, secondaries).ifPresent(reader::add));
         logs.stream().filter(log -> !PeerSeries.isOfMissedRate(log, secondaries))
                 .forEach(reader::add);
-        return reader.byKey.values().stream().map(PeerSeries::normalized).toList();
+        return withDistinctTitles(
+                reader.byKey.values().stream().map(EarlierRuns::ofPeer).toList());
     }
 
     /** Adds a series from JMH's results, numbering its forks in the order in which they ran. */
@@ -172,8 +180,8 @@ final class SeriesReader {
     }
 
     /**
-     * Reads one log as a series; null if the log is empty. Its name holds the benchmark and its
-     * parameters, and each of its intervals is an iteration of a fork.
+     * Reads one log as a series; null if the log is empty. Each of its intervals is an iteration
+     * of a fork. Its benchmark and parameters are in {@code noise.csv}, or else in its name.
      *
      * @param iterations an iteration of each log, with its full name and parameters, by file name
      */
@@ -194,11 +202,14 @@ final class SeriesReader {
                         .add(values);
             }
         }
+        if (forks.isEmpty()) {
+            return null;
+        }
         final String[] words = name.split("_(?=[A-Za-z][A-Za-z0-9.-]*=)", -1);
-        final SortedMap<String, String> params = paramsOfLogName(words);
-        iteration.ifPresent(row -> params.replaceAll(Map.copyOf(row.params())::getOrDefault));
-        return forks.isEmpty() ? null : new Series(words[0], params, BenchmarkMetric.latency(),
-                new HistogramObservations(List.copyOf(forks.values())));
+        return new Series(iteration.map(IterationNoise::benchmark).orElse(words[0]),
+                iteration.map(IterationNoise::params)
+                        .orElseGet(() -> EarlierRuns.params(words[0], paramsOfLogName(words))),
+                BenchmarkMetric.latency(), new HistogramObservations(List.copyOf(forks.values())));
     }
 
     /** Parses the parameters from a name such as {@code commit_nodes=3_window=64}. */

@@ -12,7 +12,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
-import java.util.TreeMap;
 
 /**
  * What happened to each member in one trial, and to each request: a file of {@code timelines/}.
@@ -98,7 +97,7 @@ public record Timeline(String benchmark, SortedMap<String, String> params, int f
 
     private static Timeline parse(final List<List<String>> lines) {
         final List<String> first = lines.get(0);
-        return new Timeline(first.get(0), new TreeMap<>(TrialCsvFormat.params(first.get(1))),
+        return new Timeline(first.get(0), TrialCsvFormat.params(first.get(0), first.get(1)),
                 Integer.parseInt(first.get(2)), Integer.parseInt(first.get(3)),
                 lines.stream().map(cells -> new Moment(Long.parseLong(cells.get(4)),
                         Integer.parseInt(cells.get(5)), cells.get(6),

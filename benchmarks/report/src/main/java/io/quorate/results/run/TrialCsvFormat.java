@@ -78,7 +78,7 @@ final class TrialCsvFormat {
         }
         return new Trial(
                 text(cells, "benchmark"),
-                params(text(cells, "params")),
+                params(text(cells, "benchmark"), text(cells, "params")),
                 (int) number("fork", text(cells, "fork")),
                 (int) number("trial", text(cells, "trial")),
                 number("seed", text(cells, "seed")),
@@ -127,7 +127,7 @@ final class TrialCsvFormat {
         return param.getKey() + "=" + param.getValue();
     }
 
-    static SortedMap<String, String> params(final String cell) {
+    static SortedMap<String, String> params(final String benchmark, final String cell) {
         final SortedMap<String, String> params = new TreeMap<>();
         for (final String pair : cell.isEmpty() ? new String[0] : cell.split(";", -1)) {
             final int at = pair.indexOf('=');
@@ -137,6 +137,6 @@ final class TrialCsvFormat {
             }
             params.put(pair.substring(0, at), pair.substring(at + 1));
         }
-        return params;
+        return EarlierRuns.params(benchmark, params);
     }
 }

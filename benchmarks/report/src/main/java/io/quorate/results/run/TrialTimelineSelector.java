@@ -11,7 +11,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -71,12 +70,5 @@ public final class TrialTimelineSelector {
 
     private static long headline(final Trial trial) {
         return trial.get(Measure.FAILOVER_NS).orElse(trial.get(Measure.ELECTION_NS).orElse(-1));
-    }
-
-    /** Returns the timeline of {@code trial}; empty if the run has not kept it. */
-    public static Optional<Timeline> of(final Path run, final Trial trial) {
-        return RawForks.read(run, Timeline.DIRECTORY, files -> files
-                .flatMap(file -> Timeline.read(file).stream())
-                .filter(timeline -> timeline.isOf(trial)).findFirst());
     }
 }

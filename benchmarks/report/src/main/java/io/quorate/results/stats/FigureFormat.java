@@ -3,17 +3,16 @@ package io.quorate.results.stats;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.math.RoundingMode;
+import java.util.Collection;
+import java.util.DoubleSummaryStatistics;
+import java.util.List;
+import java.util.function.DoubleFunction;
 
-/** Formats measured figures with as many digits as a measurement supports. */
+/** Formats measured figures so that those of one column can be compared by eye. */
 public final class FigureFormat {
     private static final String[] MAGNITUDES = {"", "k", "M", "G"};
     private static final double THOUSANDS_FROM = 10_000;
     private static final int DIGITS_MAX = 4;
-    private static final int DIGITS_WITHOUT_INTERVAL = 3;
-    /** The margin of an interval is at least this many units of the last digit. */
-    private static final double STEPS_PER_MARGIN = 3;
-    /** Forks that agree this closely show the instrument's resolution, and earn no extra digit. */
-    private static final double NO_SPREAD = 1e-9;
 
     private FigureFormat() {
     }
@@ -27,48 +26,42 @@ public final class FigureFormat {
         return digits(value / Math.pow(1000, magnitude), DIGITS_MAX) + MAGNITUDES[magnitude];
     }
 
-    /**
-     * Formats a figure and its interval with the digits that the interval allows, such as
-     * {@code 4.5 (4.0 to 5.1)}. A figure without an interval has three digits.
-     */
+    /** Formats a figure with three digits, and its interval alike: {@code 4.52 (4.01 to 5.10)}. */
     public static String of(final Interval figure) {
-        return estimate(figure) + (figure.isBounded() ? " (" + ends(figure, " to ") + ")" : "");
+        return of(figure, column(List.of(figure)));
+    }
+
+    /** Formats a figure and its interval with the precision of a {@link #column}. */
+    public static String of(final Interval figure, final DoubleFunction<String> column) {
+        return column.apply(figure.estimate()) + (!figure.isBounded() ? ""
+                : " (" + column.apply(figure.low()) + " to " + column.apply(figure.high()) + ")");
+    }
+
+    /**
+     * Returns the one format for all numbers of these figures. The smallest estimate gets three
+     * digits, so that rounding neither hides nor invents a difference of one percent.
+     */
+    public static DoubleFunction<String> column(final Collection<Interval> figures) {
+        final DoubleSummaryStatistics sizes = figures.stream()
+                .mapToDouble(each -> each.estimate() == 0 ? each.high() : Math.abs(each.estimate()))
+                .filter(size -> size > 0 && Double.isFinite(size)).summaryStatistics();
+        final int magnitude = sizes.getCount() == 0 ? 0 : magnitude(sizes.getMin());
+        final int last = sizes.getCount() == 0 ? 0 : (int) exponent(sizes.getMin()) - 2;
+        return value -> !Double.isFinite(value) ? digits(value, 1)
+                : BigDecimal.valueOf(value).setScale(-last, RoundingMode.HALF_UP)
+                        .scaleByPowerOfTen(-3 * magnitude).toPlainString() + MAGNITUDES[magnitude];
     }
 
     /** Formats only the estimate, for a table that has a column for the {@link #range}. */
     public static String estimate(final Interval figure) {
-        return rounded(figure.estimate(), figure);
+        return column(List.of(figure)).apply(figure.estimate());
     }
 
     /** Formats only the interval, as {@code 4.0 .. 5.1}; a dash if there is none. */
     public static String range(final Interval figure) {
-        return figure.isBounded() ? ends(figure, " .. ") : "-";
-    }
-
-    private static String ends(final Interval figure, final String between) {
-        return rounded(figure.low(), figure) + between + rounded(figure.high(), figure);
-    }
-
-    /**
-     * Rounds the estimate or an end of {@code figure}. The margin is the distance from the estimate
-     * to the nearer end, and comes to 3 to 30 units of the last digit.
-     */
-    private static String rounded(final double value, final Interval figure) {
-        final int magnitude = magnitude(figure.estimate());
-        final double unit = Math.pow(1000, magnitude);
-        final double margin = Math.min(figure.estimate() - figure.low(),
-                figure.high() - figure.estimate());
-        if (!figure.isBounded() || margin <= NO_SPREAD * Math.abs(figure.estimate()) || value == 0
-                || !Double.isFinite(value)) {
-            return digits(value / unit, DIGITS_WITHOUT_INTERVAL) + MAGNITUDES[magnitude];
-        }
-        final double allowed = Math.max(exponent(margin / STEPS_PER_MARGIN),
-                exponent(figure.estimate()) - (DIGITS_MAX - 1));
-        // The ends of a very wide interval keep one digit at least, and the usual four at most.
-        final double last = Math.min(exponent(value),
-                Math.max(allowed, exponent(value) - (DIGITS_MAX - 1)));
-        return BigDecimal.valueOf(value).setScale((int) -last, RoundingMode.HALF_UP)
-                .scaleByPowerOfTen(-3 * magnitude).toPlainString() + MAGNITUDES[magnitude];
+        final DoubleFunction<String> format = column(List.of(figure));
+        return !figure.isBounded() ? "-"
+                : format.apply(figure.low()) + " .. " + format.apply(figure.high());
     }
 
     private static double exponent(final double value) {

@@ -35,11 +35,11 @@ class ComparisonTableTest {
                 run(runs, "raft-fast", 10, 40, 405_000), Comparison.Options.DEFAULT);
 
         assertTrue(ComparisonTable.markdown(comparison).contains(
-                "| benchmark | parameters | metric | unit | A | B | B/A | 95 % interval |"));
+                "| benchmark | metric | A | B | B/A |"));
         final String csv = ComparisonCsv.render(comparison);
         assertEquals(1 + comparison.rows().size(), csv.lines().count());
         assertTrue(csv.lines().skip(1).findFirst().orElseThrow()
-                .startsWith("FailoverTime.failover,,failover,p50,ns,1.700"), csv);
+                .startsWith("FailoverTime.failover,,failover,p50,ns,1700"), csv);
     }
 
     private static Path run(

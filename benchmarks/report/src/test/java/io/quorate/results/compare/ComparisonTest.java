@@ -58,8 +58,8 @@ class ComparisonTest {
         assertTrue(row.ratio().contains(40.0 / 170));
         assertEquals(6, row.a().forks());
         assertEquals(150, row.a().n());
-        assertEquals("50", comparison.onlyOfA().get("heartbeatMs"));
-        assertEquals("10", comparison.onlyOfB().get("heartbeatMs"));
+        assertEquals("50ms", comparison.onlyOfA().get("heartbeat"));
+        assertEquals("10ms", comparison.onlyOfB().get("heartbeat"));
         assertEquals("3", comparison.common().get("nodes"));
     }
 

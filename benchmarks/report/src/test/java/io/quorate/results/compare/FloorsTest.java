@@ -49,7 +49,7 @@ class FloorsTest {
     @Test
     void commitsThatWaitForARoundTripAreComparedDirectly() {
         final List<Series> delayed = List.of(auto.get(1), new Series("Commit.commit",
-                new TreeMap<>(Map.of("window", "64", "roundTripMs", "20")),
+                new TreeMap<>(Map.of("window", "64", "round-trip", "20ms")),
                 BenchmarkMetric.throughput(), auto.get(0).observations()));
 
         assertEquals(List.of(),
@@ -69,6 +69,5 @@ class FloorsTest {
     @Test
     void whatNoiseLeavesOfTwoRunsKeepsItsParameters() {
         assertEquals(List.of(), new SeriesMatcher(auto, own, both, both).pairs());
-        assertTrue(SummaryTable.of(own, both).toString().contains("driver=own"));
     }
 }

@@ -9,10 +9,10 @@ import io.quorate.results.ResultsException;
 import io.quorate.results.host.Environment;
 import io.quorate.results.page.HtmlReport;
 import io.quorate.results.run.Git;
+import io.quorate.results.run.RecordedRun;
 import io.quorate.results.run.RunFolder;
 import io.quorate.results.run.RunPlan;
 import io.quorate.results.run.Runs;
-import io.quorate.results.run.Spellings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -37,12 +37,6 @@ class OtherSourcesTest {
         assertEquals(1, machine("a", "2450.0").processorDifferences(machine("b", "1200.0")).size());
         assertEquals(List.of(),
                 machine("a", "2450.0").processorDifferences(machine("b", "2449.9")));
-    }
-
-    @Test
-    void aSettingOfPlainJmhReplacesTheFieldThatItHasOverridden() {
-        assertEquals(Map.of("heartbeatMs", "5", "idle", "yield"), Spellings
-                .unpacked(Map.of("heartbeatMs", "50", "settings", "heartbeat=5ms idle=yield")));
     }
 
     @Test
@@ -75,7 +69,7 @@ class OtherSourcesTest {
         assertFalse(comparison.rows().isEmpty());
         assertTrue(comparison.caveats().toString().contains("on which machine"),
                 comparison.caveats()::toString);
-        final HtmlReport report = HtmlReport.of(List.of(file));
+        final HtmlReport report = new HtmlReport(List.of(RecordedRun.open(file)));
         report.write(report.place());
         assertTrue(Files.readString(results.resolve("report.html")).contains("on which machine"));
     }

@@ -34,16 +34,16 @@ class ElectionModelTest {
     @CsvSource({"0, 10", "50, 10", "1000, 1"})
     void underLoadEachCommandCountsAsAHeartbeat(final String rate, final double heartbeat) {
         assertEquals(new ElectionModel(3, 2, 50, 100, heartbeat, 0.05, 0), ElectionModel.of(Map.of(
-                "electionTimeoutMinMs", "50", "electionTimeoutMaxMs", "100", "heartbeatMs", "10",
-                "rate", rate)).orElseThrow());
+                "election-timeout", "50ms..100ms", "heartbeat", "10ms",
+                "election", "random", "rate", rate)).orElseThrow());
     }
 
     @ParameterizedTest
     @CsvSource({"fault, transfer", "detector, leader-check", "election, back-off",
-        "evidence, connection", "cause, cold-start", "electionTimeoutMinMs, ''"})
+        "detector.link, tcp", "cause, cold-start", "election-timeout, ''"})
     void whatIsNotDecidedByATimeoutHasNoModel(final String param, final String value) {
-        final Map<String, String> params = new HashMap<>(Map.of("electionTimeoutMinMs", "50",
-                "electionTimeoutMaxMs", "100", "heartbeatMs", "10"));
+        final Map<String, String> params =
+                new HashMap<>(Map.of("election-timeout", "50ms..100ms", "heartbeat", "10ms"));
         params.put(param, value);
         assertTrue(ElectionModel.of(params).isEmpty());
     }
@@ -63,16 +63,16 @@ class ElectionModelTest {
     @CsvSource({"3, 0, 475.3", "7, 0, 475.3", "5, 70, 685.3"})
     void aRankedElectionTakesTheShortestTimeoutAndThreeRoundTrips(final String nodes,
             final String roundTrip, final double expected) {
-        assertEquals(expected, ElectionModel.of(Map.of("electionTimeoutMinMs", "500",
-                "electionTimeoutMaxMs", "1000", "heartbeatMs", "50", "election", "ranked",
-                "nodes", nodes, "roundTripMs", roundTrip)).orElseThrow().expected(), 0.5);
+        assertEquals(expected, ElectionModel.of(Map.of("election-timeout", "500ms..1s",
+                "heartbeat", "50ms", "election", "ranked", "nodes", nodes,
+                "round-trip", roundTrip + "ms")).orElseThrow().expected(), 0.5);
     }
 
     @ParameterizedTest
     @CsvSource({"50, 0, false", "51, 0, true", "60, 30, false", "100, 30, true"})
     void thereIsNoModelWhereEveryVoteWouldSplit(final String max, final String roundTrip,
             final boolean hasModel) {
-        assertEquals(hasModel, ElectionModel.of(Map.of("electionTimeoutMinMs", "50",
-                "electionTimeoutMaxMs", max, "roundTripMs", roundTrip)).isPresent());
+        assertEquals(hasModel, ElectionModel.of(Map.of("election-timeout", "50ms.." + max + "ms",
+                "election", "random", "round-trip", roundTrip + "ms")).isPresent());
     }
 }

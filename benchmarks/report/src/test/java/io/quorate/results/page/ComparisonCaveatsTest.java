@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.quorate.results.compare.Comparison;
 import io.quorate.results.compare.ComparisonSummary;
 import io.quorate.results.compare.ComparisonTable;
+import io.quorate.results.compare.RunNotes;
 import io.quorate.results.run.Measure;
 import io.quorate.results.run.RecordedRun;
 import io.quorate.results.run.RunFolder;
@@ -45,18 +46,6 @@ class ComparisonCaveatsTest {
     }
 
     @Test
-    void commitsWithoutChecksAreComparedWithThoseAtEachCheckInterval() {
-        final Path none = commits("checkIntervalMs", "0");
-        final Path two = commits("checkIntervalMs", "10", "20");
-
-        for (final Comparison comparison : List.of(compare(none, two), compare(two, none))) {
-            assertEquals(List.of("10", "20"), comparison.rows().stream()
-                    .map(row -> row.key().get("checkIntervalMs")).toList());
-            assertTrue(comparison.isSettled());
-        }
-    }
-
-    @Test
     void aHeadlineWithTooFewTrialsIsNamedAndLeavesTheComparisonOpen() {
         final BiConsumer<Runs, RunFolder> content = (runs, run) -> {
             runs.throughput(run, Map.of(), 6, 1000);
@@ -85,8 +74,7 @@ class ComparisonCaveatsTest {
         for (final Object answer : List.of(ComparisonTable.headlines(compare(run, run)),
                 ComparisonTable.markdown(compare(run, run)),
                 ComparisonSummary.json(compare(run, run)),
-                new ReportOverview(List.of(recorded)).answer(),
-                new ReportOverview(List.of(recorded, recorded)).answer())) {
+                RunNotes.of(recorded))) {
             assertTrue(answer.toString().contains("dir has no effect"), answer.toString());
         }
     }
@@ -127,8 +115,8 @@ class ComparisonCaveatsTest {
 
         final String caveats = compare(run(content), run(content)).caveats().toString();
 
-        assertTrue(caveats.contains("has no figure for heartbeatMs=2, because"), caveats);
-        assertFalse(caveats.contains("heartbeatMs=10"), caveats);
+        assertTrue(caveats.contains("has no figure for heartbeat=2ms, because"), caveats);
+        assertFalse(caveats.contains("heartbeat=10ms"), caveats);
     }
 
     @Test

@@ -11,8 +11,8 @@ import io.quorate.results.run.Runs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.HdrHistogram.Histogram;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -43,8 +43,8 @@ class HtmlReportTest {
 
     private Path report() {
         final HtmlReport report =
-                HtmlReport.of(List.of(run("raft-default", 50, 170), run("fast", 10, 40)));
-        assertEquals(11, report.figures());
+                new HtmlReport(Stream.of(run("raft-default", 50, 170), run("fast", 10, 40))
+                        .map(RecordedRun::open).toList());
         report.write(report.place());
         return report.place();
     }
@@ -53,8 +53,8 @@ class HtmlReportTest {
     void aReportIsOneFileThatAsksForNothingElse() throws IOException {
         final String html = Files.readString(report());
         assertFalse(html.contains("<link"), "a stylesheet from elsewhere");
-        assertFalse(html.contains("<script src"), "a script from elsewhere");
-        assertTrue(html.contains("fast compared with raft-default"));
+        assertFalse(html.contains("<script"), "a script");
+        assertTrue(html.contains("B is fast, and A is raft-default"));
         assertTrue(html.contains("different: B faster"));
         assertTrue(html.contains("./quorate run Failover"));
     }

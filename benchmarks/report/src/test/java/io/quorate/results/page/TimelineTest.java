@@ -1,8 +1,6 @@
 package io.quorate.results.page;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.results.host.Disturbance;
 import io.quorate.results.run.Measure;
@@ -69,34 +67,6 @@ class TimelineTest {
                 Timeline.read(run.resolve("timelines").resolve("failover-0001-019.csv")).get(0);
         assertEquals(MOMENTS, worst.moments());
         assertEquals(Map.of("nodes", "3"), worst.params());
-    }
-
-    @Test
-    void eachMemberHasALaneOfWhatItWasAndTheClientItsRequests() {
-        final Map<String, Object> lanes = TrialCharts.timelineData(Timeline.of(
-                Trial.of("b", Map.of(), 0, 42), MOMENTS), 70);
-
-        assertEquals(List.of("member 1", "member 2", "member 3"), lanes.get("members"));
-        final List<?> spans = (List<?>) lanes.get("spans");
-        assertTrue(spans.contains(List.of(0, 0.0, 80.5, "down")), spans.toString());
-        assertTrue(spans.contains(List.of(1, 60.0, 61.0, "suspects")), spans.toString());
-        assertTrue(spans.contains(List.of(1, 62.0, 80.5, "leader")), spans.toString());
-        final List<?> marks = (List<?>) lanes.get("marks");
-        assertTrue(marks.contains(List.of(62.0, 1, "elected, term 2")), marks.toString());
-        assertTrue(marks.contains(List.of(-4.0, 1, "last heard, term 1")), marks.toString());
-        assertTrue(marks.contains(List.of(-10.0, 2, "last heard, term 1")), "at the very left");
-        assertEquals(1, ((List<?>) lanes.get("requests")).size());
-    }
-
-    @Test
-    void aReportDrawsLanesWhereThereAreTimeLinesAndMomentsWhereThereAreNone() throws Exception {
-        final Path page = results.resolve("lanes.html");
-        HtmlReport.of(List.of(run())).write(page);
-        assertTrue(Files.readString(page).contains("\"kind\" : \"lanes\"")
-                || Files.readString(page).contains("\"kind\":\"lanes\""));
-
-        HtmlReport.of(List.of(new Runs(results).failoverRun("old", 50, 170))).write(page);
-        assertFalse(Files.readString(page).matches("(?s).*\"kind\" ?: ?\"lanes\".*"));
     }
 
     @Test

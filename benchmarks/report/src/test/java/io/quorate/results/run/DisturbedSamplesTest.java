@@ -155,7 +155,7 @@ class DisturbedSamplesTest {
         fork(run, 2, "avgt", 9, true);
         fork(run, 3, "sample", 2, false);
 
-        assertEquals(List.of("average time: 1 up to 1.0", "latency: 1 up to 2.0"),
+        assertEquals(List.of("average time: 1 up to 1.0", "sampled time: 1 up to 2.0"),
                 withoutDisturbed(run));
     }
 

@@ -54,7 +54,7 @@ class JmhJsonTest {
     @Test
     void sampledTimesAreNanosecondsWithTheirCounts() {
         final Series latency = JmhJson.read(golden()).get(2);
-        assertEquals(BenchmarkMetric.latency(), latency.metric());
+        assertEquals(BenchmarkMetric.sampledTime(), latency.metric());
         assertEquals(1_071_104, latency.observations().quantile(0.001), 1e-3);
         assertTrue(latency.observations().n() > 80);
     }

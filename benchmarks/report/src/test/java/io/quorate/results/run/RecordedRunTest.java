@@ -76,11 +76,10 @@ class RecordedRunTest {
     }
 
     @Test
-    void aFileThatNamesNoRunIsRefusedWithoutItsContent() throws IOException {
+    void aFileOfJmhIsReadWhateverItsName() throws IOException {
         final Path file = Files.copy(JmhJsonTest.golden(), results.resolve("a.txt"));
-        assertRefused(file, file + " is a file, and does not contain the name of a recorded run");
-        assertTrue(assertThrows(ResultsException.class, () -> RecordedRun.open(file)).getMessage()
-                .length() < 300);
+
+        assertEquals(4, RecordedRun.open(file).series().size());
     }
 
     @ParameterizedTest

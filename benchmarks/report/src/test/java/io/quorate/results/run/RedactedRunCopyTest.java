@@ -12,7 +12,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Stream;
 import org.HdrHistogram.Histogram;
 import org.junit.jupiter.api.Test;
@@ -66,7 +65,6 @@ class RedactedRunCopyTest {
             assertEquals(List.of(), files.filter(Files::isDirectory).toList());
         }
         assertEquals(figures(run), figures(RecordedRun.open(to)));
-        assertEquals(Optional.of(timeline), TrialTimelineSelector.of(to, trial));
         Files.writeString(to.resolve(RawForks.FILE), "damaged");
         assertTrue(assertThrows(ResultsException.class, () -> RecordedRun.open(to)).getMessage()
                 .contains("raw.zip has changed"));

@@ -26,7 +26,8 @@ class SeriesReaderTest {
                 final Histogram latency = new Histogram(3);
                 latency.recordValue(100L * window);
                 part.record(name, "", latency);
-                part.record(IterationNoise.of(Runs.COMMIT, Map.of(), 0, false, name,
+                part.record(IterationNoise.of(Runs.COMMIT,
+                        Map.of("dir", padding, "window", "" + window), 0, false, name,
                         new Disturbance(1, Map.of(), 0, 0, 0, 0)));
             }
         }

@@ -37,7 +37,7 @@ class SeriesTest {
 
     @Test
     void oneForkThatMissesTheRateIsEnough() {
-        assertTrue(new Series("a.B.c", new TreeMap<>(Map.of("rate", "100")),
+        assertTrue(new Series(Runs.COMMIT, new TreeMap<>(Map.of("rate", "100")),
                 BenchmarkMetric.throughput(),
                 trials(new double[] {100}, new double[] {100, 85, 100},
                         new double[] {100}).observations()).missedItsRate());
@@ -45,7 +45,7 @@ class SeriesTest {
 
     @Test
     void aSingleForkHasItsExactQuantileAndNoInterval() {
-        assertEquals(Optional.of(Interval.unbounded(3)),
+        assertEquals(Optional.of(Interval.unbounded(3.5)),
                 trials(new double[] {1, 2, 3, 4, 5, 6}).figure(0.5));
     }
 

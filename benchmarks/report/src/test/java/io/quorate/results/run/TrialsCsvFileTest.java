@@ -47,10 +47,10 @@ class TrialsCsvFileTest {
                         + "commit_gap_ns,detect_ns,stream_end_ns,stand_ns,vote_ns,"
                         + "announce_ns,establish_ns,client_ns,drain_ns,last_heard_ns,"
                         + "rounds,"
-                        + "unanswered,needless_elections,watched_ns",
+                        + "unanswered,needless_elections,watched_ns,missed_ns",
                 "io.quorate.benchmarks.FailoverTimeBenchmark.failover,"
                         + "\"detector=any(a,b);nodes=3\",0,0,-42,,,171400000,,,,,,,,,,,"
-                        + "-3000000,,,,,,,"),
+                        + "-3000000,,,,,"),
                 Files.readAllLines(file));
     }
 
@@ -84,11 +84,11 @@ class TrialsCsvFileTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', value = {
         "benchmark,params|line 1: its first line has no column 'fork'",
-        "H/a.b,,0,0,1|line 2: it has 5 cells where the first line has 26",
-        "H/a.b,,x,0,1,,,,,,,,,,,,,,,,,,,,,|line 2: its fork is 'x', not a whole number",
-        "H/a.b,,0,0,1,,12.5,,,,,,,,,,,,,,,,,,,|line 2: its election_ns is '12.5', not a whole"
+        "H/a.b,,0,0,1|line 2: it has 5 cells where the first line has 24",
+        "H/a.b,,x,0,1,,,,,,,,,,,,,,,,,,,|line 2: its fork is 'x', not a whole number",
+        "H/a.b,,0,0,1,,12.5,,,,,,,,,,,,,,,,,|line 2: its election_ns is '12.5', not a whole"
                 + " number",
-        "H/a.b,nodes,0,0,1,,,,,,,,,,,,,,,,,,,,,|line 2: its params contain 'nodes', not"
+        "H/a.b,nodes,0,0,1,,,,,,,,,,,,,,,,,,,|line 2: its params contain 'nodes', not"
                 + " name=value"})
     void aLineThatIsNoTrialIsNamed(final String text, final String why) throws IOException {
         Files.writeString(file, text.replace("H/", TrialCsvFormat.header() + "\n") + "\n");

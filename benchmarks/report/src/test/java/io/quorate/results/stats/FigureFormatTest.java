@@ -17,14 +17,13 @@ class FigureFormatTest {
 
     @ParameterizedTest
     @CsvSource({
-        "4.53, 4.01, 5.11, 4.5 (4.0 to 5.1)", "99.34, 76.64, 128.8, 99 (77 to 129)",
-        "1254, 1219, 1290, 1250 (1220 to 1290)",
-        "0.2354, 0.2341, 0.2367, 0.2354 (0.2341 to 0.2367)",
+        "4.53, 4.01, 5.11, 4.53 (4.01 to 5.11)", "99.34, 76.64, 128.8, 99.3 (76.6 to 128.8)",
+        "1254, 1219, 1290, 1250 (1220 to 1290)", "364, 250, 530, 364 (250 to 530)",
         "1111000, 881100, 1400000, 1.11M (0.88M to 1.40M)",
-        "245400, 206800, 291200, 250k (210k to 290k)", "5, 5, 5, 5.00 (5.00 to 5.00)",
-        "5.2, 0.0031, 87234.5, 5 (0.003 to 87230)", "171.44, 0, Infinity, 171",
+        "245400, 206800, 291200, 245k (207k to 291k)", "5, 5, 5, 5.00 (5.00 to 5.00)",
+        "171.44, 0, Infinity, 171",
         "41234, 0, Infinity, 41.2k", "0, NaN, NaN, 0", "NaN, NaN, NaN, -"})
-    void aFigureHasNoMoreDigitsThanItsIntervalAllows(final double estimate, final double low,
+    void aFigureHasThreeDigitsHoweverWideItsInterval(final double estimate, final double low,
             final double high, final String shown) {
         assertEquals(shown, FigureFormat.of(new Interval(estimate, low, high)));
     }

@@ -1,0 +1,2 @@
+/** Turns runs into figures, and figures into tables and pictures. */
+package io.quorate.results.view;
