@@ -105,6 +105,7 @@
     <ow2-asm.version>9.11.1</ow2-asm.version>
     <picocli.version>4.7.7</picocli.version>
     <slf4j.version>2.0.20</slf4j.version>
+    <tomlj.version>2.2.0</tomlj.version>
 
     <!-- What it is compared with: benchmarks/peers alone. -->
     <aeron-cluster.version>1.51.0</aeron-cluster.version>
@@ -302,6 +303,11 @@
         <groupId>org.hdrhistogram</groupId>
         <artifactId>HdrHistogram</artifactId>
         <version>${hdrhistogram.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.tomlj</groupId>
+        <artifactId>tomlj</artifactId>
+        <version>${tomlj.version}</version>
       </dependency>
       <dependency>
         <groupId>commons-io</groupId>

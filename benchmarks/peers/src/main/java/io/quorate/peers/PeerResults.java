@@ -52,12 +52,6 @@ final class PeerResults {
         return "ERROR in " + of.title() + ": " + reason;
     }
 
-    /** Returns what a table shows in the place of a system's missing figure. */
-    String gap(final PeerKind kind) {
-        return failures.keySet().stream().anyMatch(each ->
-                kind.label().equals(each.params().get("peer"))) ? "ERROR" : FigureCells.NONE;
-    }
-
     /** Returns a metric of {@link CostProfiler} for each fork that has these parameters. */
     double[] costs(final String metric, final Map<String, String> params) {
         return costs.stream().filter(each -> each.name().equals(metric)

@@ -178,7 +178,7 @@ public final class PeersCommand extends Verb {
                     plan.able(), plan::links, plan.durability(), forks), List.of(), external);
             exitCode = Math.max(exitCode,
                     new PeerRun(NAME, commandLine(plan), plan.cases(), starter, out()).measure(
-                            goesOn, (run, failed) -> PeerResultTables.report(plan, run, failed)));
+                            goesOn, (run, failed) -> PeerReport.of(plan, run, failed)));
         }
         return exitCode;
     }

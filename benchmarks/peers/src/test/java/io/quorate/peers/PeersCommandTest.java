@@ -39,13 +39,11 @@ class PeersCommandTest extends PeersCommandLine {
 
         final List<String> lines = out.toString().lines().toList();
         for (final String window : List.of("1", "64", "1024")) {
-            assertTrue(lines.stream().anyMatch(line -> line.matches("\\s+32\\s+" + window
-                    + "  quorate-in-process  in process .*  1\\.00 .*")), out.toString());
+            assertTrue(lines.stream().anyMatch(
+                    line -> line.matches("quorate-in-process +" + window + " +\\d.*")),
+                    out::toString);
         }
-        for (final String timing : List.of("common\\s+50\\s+500", "lowest\\s+10\\s+50")) {
-            assertTrue(lines.stream().anyMatch(line -> line.matches(
-                    "quorate\\s+" + timing + "\\s+1\\s.*")), out.toString());
-        }
+        assertTrue(out.toString().contains("longest (ms)"), out::toString);
         final RecordedRun run = RecordedRun.open(home.resolve("results/runs/latest"));
         assertTrue(run.series().stream().map(Series::benchmark).toList()
                 .containsAll(List.of(PeerSeries.COMMITS, PeerSeries.LATENCIES)),
@@ -68,19 +66,18 @@ class PeersCommandTest extends PeersCommandLine {
                 + " --windows 64 --program mine=" + program;
 
         assertEquals(1, run(typed), err.toString());
-        final String measured = row("quorate-in-process");
-        assertTrue(row("mine").endsWith("ERROR"), out.toString());
+        assertTrue(out.toString().contains("ERROR in mine"), out.toString());
         assertTrue(out.toString().strip().endsWith("--resume"), out.toString());
 
         Files.writeString(program, "#!/bin/sh\nexec " + LineProtocolPeerTest.java() + " "
                 + LineProtocolPeerTest.program() + "\n");
         out.getBuffer().setLength(0);
         assertEquals(0, run(typed + " --resume"), out + "\n" + err);
-        assertEquals(measured, row("quorate-in-process"));
+        assertTrue(out.toString().contains("[1/1] mine"), out::toString);
         assertEquals(1, RunJournal
                 .read(RecordedRun.open(home.resolve("results/runs/latest")).path())
                 .codeOfCases().size());
-        assertFalse(row("mine").endsWith("ERROR"), out.toString());
+        assertFalse(out.toString().contains("ERROR in"), out.toString());
         assertEquals(2, run(typed + " --resume"));
         assertTrue(err.toString().contains("there is no interrupted run of"), err.toString());
     }
@@ -92,8 +89,8 @@ class PeersCommandTest extends PeersCommandLine {
                 + " --seconds 0.1 --failovers 0 --program broken=false --peer "
                 + JarPeerTest.jar(home)), out + "\n" + err);
 
-        assertTrue(row("broken").endsWith("ERROR"), out.toString());
-        assertTrue(row("mine-in-java").contains(" .. "), out.toString());
+        assertTrue(out.toString().contains("ERROR in broken"), out.toString());
+        assertTrue(out.toString().matches("(?s).* to .*peer=mine-in-java.*"), out.toString());
         final Path folder =
                 Path.of(out.toString().replaceFirst("(?s).*recorded in (.*?), which.*", "$1"));
         assertEquals(1, Files.readAllLines(folder.resolve("broken/failures.txt")).stream()
@@ -105,18 +102,11 @@ class PeersCommandTest extends PeersCommandLine {
                 fork.get("params").propertyStream().map(Map.Entry::getKey).toList());
     }
 
-    private String row(final String peer) {
-        return out.toString().lines().filter(line -> line.matches(" +32 +64 +" + peer + " .*"))
-                .findFirst().orElseThrow().strip();
-    }
-
     @Test
     @Tag("ci")
-    void whatAPeerDoesNotOfferIsADashWithItsReason() {
+    void whatAPeerDoesNotOfferIsNamedWithItsReason() {
         assertEquals(0, run("peers --only aeron-cluster --durability memory"), err.toString());
 
-        assertTrue(out.toString().lines().anyMatch(line -> line.matches(
-                "\\s+32\\s+1  aeron-cluster  network  loopback\\s+-")), out.toString());
         assertTrue(out.toString().contains("aeron-cluster: its archive cannot keep the log only in"
                 + " memory"), out.toString());
     }
@@ -130,9 +120,8 @@ class PeersCommandTest extends PeersCommandLine {
                 + " --windows 1024 --failovers 0"), out + "\n" + err);
 
         for (final String payload : List.of("32", "256", "1024", "16384")) {
-            assertEquals(2, out.toString().lines().filter(line -> line.matches(
-                    " +" + payload + " +1024  quorate-deployed  deployed +\\w+ +\\d.*")).count(),
-                    out.toString());
+            assertTrue(out.toString().lines().filter(line -> line.matches(payload + " +\\d.*"))
+                    .count() >= 2, out::toString);
         }
     }
 
@@ -144,8 +133,8 @@ class PeersCommandTest extends PeersCommandLine {
         assertEquals(0, run("peers --only quorate-deployed-keys,aeron-cluster-deployed --forks 1"
                 + " --seconds 0.1 --windows 64 --failovers 0"), out + "\n" + err);
 
-        assertTrue(row("quorate-deployed-keys").contains(" hosts "), out.toString());
-        assertTrue(out.toString().contains("relative to Aeron Cluster"), out.toString());
+        assertTrue(out.toString().contains("links hosts"), out.toString());
+        assertTrue(out.toString().contains("commits / Aeron Cluster's"), out.toString());
         assertEquals(List.of(Links.HOSTS),
                 NetworkSetup.statedLinks(RecordedRun.open(home.resolve("results/runs/latest"))));
     }

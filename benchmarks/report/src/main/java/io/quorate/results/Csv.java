@@ -1,52 +1,39 @@
 package io.quorate.results;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import tools.jackson.core.JacksonException;
+import tools.jackson.dataformat.csv.CsvMapper;
+import tools.jackson.dataformat.csv.CsvSchema;
+import tools.jackson.dataformat.csv.CsvWriteFeature;
 
 /** One line of comma-separated values after RFC 4180; a cell holds no line break. */
 public final class Csv {
+    private static final CsvMapper MAPPER =
+            CsvMapper.builder().enable(CsvWriteFeature.STRICT_CHECK_FOR_QUOTING).build();
+
     private Csv() {
     }
 
     /** Joins cells into a line without a line break; quotes only cells that need it. */
     public static String join(final List<String> cells) {
-        return cells.stream().map(Csv::quoted).collect(Collectors.joining(","));
-    }
-
-    private static String quoted(final String cell) {
-        if (cell.indexOf('\n') >= 0 || cell.indexOf('\r') >= 0) {
-            throw new IllegalArgumentException("a CSV cell must not contain a line break: " + cell);
+        if (cells.stream().anyMatch(cell -> cell.contains("\n") || cell.contains("\r"))) {
+            throw new IllegalArgumentException("a CSV cell must not contain a line break: "
+                    + cells);
         }
-        final boolean plain = cell.indexOf(',') < 0 && cell.indexOf('"') < 0;
-        return plain ? cell : '"' + cell.replace("\"", "\"\"") + '"';
+        return MAPPER.writer(CsvSchema.emptySchema().withLineSeparator(""))
+                .writeValueAsString(cells);
     }
 
-    /**
-     * Splits a line into cells; an unclosed quote ends with the line and leaves too few cells.
-     */
+    /** Splits a line into cells; throws an {@link IllegalArgumentException} if it is no CSV. */
     public static List<String> split(final String line) {
-        final List<String> cells = new ArrayList<>();
-        final StringBuilder cell = new StringBuilder();
-        boolean quoted = false;
-        for (int i = 0; i < line.length(); i++) {
-            final char c = line.charAt(i);
-            if (c == '"' && quoted && i + 1 < line.length() && line.charAt(i + 1) == '"') {
-                cell.append(c);
-                i++;
-            } else if (c == '"') {
-                quoted = !quoted;
-            } else if (c == ',' && !quoted) {
-                cells.add(cell.toString());
-                cell.setLength(0);
-            } else {
-                cell.append(c);
-            }
+        try {
+            return line.isEmpty() ? List.of("") : List.of(MAPPER.readValue(line, String[].class));
+        } catch (final JacksonException e) {
+            throw new IllegalArgumentException(e.getOriginalMessage(), e);
         }
-        cells.add(cell.toString());
-        return cells;
     }
 
     /** Reads lines, of which the first names the columns. */

@@ -9,6 +9,7 @@ import io.quorate.results.run.Parameters;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
@@ -30,12 +31,13 @@ import org.openjdk.jmh.runner.options.TimeValue;
  * @param title   what it measures, for the line of progress
  * @param params  those in force, with the settings of its members
  * @param rules   what was given in place of some of them, such as {@code 5..10 heartbeats}
+ * @param given   the names of the parameters that its cell was given
  * @param options JMH's other options. They have a value for the forks and all iterations
  * @param seconds about how long one fork takes
  */
 public record BenchmarkCase(String title, BenchmarkListEntry benchmark,
-        SortedMap<String, String> params, Map<String, String> rules, Options options,
-        double seconds) {
+        SortedMap<String, String> params, Map<String, String> rules, Set<String> given,
+        Options options, double seconds) {
     /** About how long a trial takes, if nothing better is known. */
     private static final double TRIAL_SECONDS = 0.5;
     /** Of a JVM and its cluster. */
@@ -64,7 +66,8 @@ public record BenchmarkCase(String title, BenchmarkListEntry benchmark,
             rules.entrySet().removeIf(each -> !params.containsKey(each.getKey())
                     || params.get(each.getKey()).equals(Parameters.OFF)
                     || !SettingsInForce.isRule(each.getKey(), each.getValue()));
-            return new BenchmarkCase(declared.name(), entry, params, rules, options, 0).timed();
+            return new BenchmarkCase(declared.name(), entry, params, rules,
+                    Set.copyOf(given.keySet()), options, 0).timed();
         }).toList();
     }
 
@@ -124,7 +127,8 @@ public record BenchmarkCase(String title, BenchmarkListEntry benchmark,
 
     /** Returns a copy with another title and another estimate of a fork's time. */
     public BenchmarkCase describedAs(final String otherTitle, final double otherSeconds) {
-        return new BenchmarkCase(otherTitle, benchmark, params, rules, options, otherSeconds);
+        return new BenchmarkCase(otherTitle, benchmark, params, rules, given, options,
+                otherSeconds);
     }
 
     Declaration declaration() {
@@ -154,11 +158,12 @@ public record BenchmarkCase(String title, BenchmarkListEntry benchmark,
     BenchmarkCase with(final String name, final String value) {
         final SortedMap<String, String> others = new TreeMap<>(params);
         others.replace(name, value);
-        return new BenchmarkCase(title, benchmark, others, rules, options, seconds);
+        return new BenchmarkCase(title, benchmark, others, rules, given, options, seconds);
     }
 
     BenchmarkCase with(final ChainedOptionsBuilder change) {
-        return new BenchmarkCase(title, benchmark, params, rules, change.parent(options).build(),
+        return new BenchmarkCase(title, benchmark, params, rules, given, change.parent(options)
+                .build(),
                 seconds);
     }
 

@@ -3,12 +3,13 @@ package io.quorate.benchmarks.cli;
 import io.quorate.results.TextTable;
 import io.quorate.results.run.ForkLedger;
 import io.quorate.results.run.Parameters;
-import io.quorate.results.stats.FigureFormat;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.openjdk.jmh.runner.BenchmarkListEntry;
 
 /**
  * Describes the cells of a plan before they are measured.
@@ -38,6 +39,19 @@ record CellTable(List<BenchmarkCase> cases, Map<BenchmarkCase, String> refused,
         return text.toString();
     }
 
+    /** Returns the cases with titles that tell those of one benchmark apart. */
+    static List<BenchmarkCase> titled(final List<BenchmarkCase> cases) {
+        final Map<BenchmarkListEntry, Set<String>> names = cases.stream()
+                .collect(Collectors.groupingBy(BenchmarkCase::benchmark, Collectors.mapping(
+                        BenchmarkCase::shown, Collectors.collectingAndThen(Collectors.toList(),
+                                CellTable::varying))));
+        return cases.stream()
+                .map(each -> each.describedAs(each.title() + names.get(each.benchmark())
+                        .stream().filter(each.shown()::containsKey)
+                        .map(name -> " " + name + "=" + Parameters.brief(each.shown().get(name)))
+                        .collect(Collectors.joining()), each.seconds())).toList();
+    }
+
     /** Returns a sentence for each reason for which cells are left out. */
     List<String> impossible() {
         return refused.values().stream().distinct().map(why -> Collections
@@ -65,7 +79,8 @@ record CellTable(List<BenchmarkCase> cases, Map<BenchmarkCase, String> refused,
     private static Set<String> varying(final List<Map<String, String>> all) {
         final Set<String> names = Parameters.varying(all);
         final long count = all.stream().distinct().count();
-        for (final String name : List.of(Parameters.DETECTOR, "check.retries", "check.timeout")) {
+        for (final String name : List.of("check.retries", "phi.threshold", "rtt.losses",
+                Parameters.CHECK_TIMEOUT, Parameters.DETECTOR)) {
             if (names.remove(name) && all.stream().map(params -> Parameters.only(names, params))
                     .distinct().count() < count) {
                 names.add(name);
@@ -76,6 +91,6 @@ record CellTable(List<BenchmarkCase> cases, Map<BenchmarkCase, String> refused,
 
     private static String time(final double seconds) {
         return seconds < 120 ? Math.round(seconds) + " s" : seconds < 7200
-                ? Math.round(seconds / 60) + " min" : FigureFormat.ratio(seconds / 3600) + " h";
+                ? Math.round(seconds / 60) + " min" : Math.round(seconds / 3600) + " h";
     }
 }

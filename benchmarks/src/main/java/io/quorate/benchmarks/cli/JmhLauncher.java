@@ -20,6 +20,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -65,10 +66,11 @@ public final class JmhLauncher {
         final List<String> notes = new ArrayList<>();
         final Map<String, List<String>> given = params(List.of(arguments));
         final Map<String, List<String>> params = asFields(chosen, given);
-        if (!given.containsKey(Links.KEY) && needsLoopback(cases(chosen, typed, params), notes)) {
+        if (!given.containsKey(Links.KEY)
+                && needsLoopback(cases(chosen, typed, params, given.keySet()), notes)) {
             params.put(Links.KEY, List.of(Links.LOOPBACK.label()));
         }
-        final List<BenchmarkCase> cases = cases(chosen, typed, params);
+        final List<BenchmarkCase> cases = cases(chosen, typed, params, given.keySet());
         given.keySet().removeIf(name -> name.matches("settings|roundTrip")
                 && params.containsKey(name));
         final boolean canAllRun = review(cases, typed, given, notes::add);
@@ -141,14 +143,15 @@ public final class JmhLauncher {
 
     /** Returns the cases that JMH makes of these values of fields. */
     private static List<BenchmarkCase> cases(final List<BenchmarkListEntry> chosen,
-            final Options typed, final Map<String, List<String>> fields) {
+            final Options typed, final Map<String, List<String>> fields, final Set<String> given) {
         return BenchmarkCase.distinct(chosen.stream().flatMap(each -> {
             final Map<String, List<String>> own = new TreeMap<>();
             each.getParams().orElse(Map.of()).forEach((field, values) ->
                     own.put(field, fields.getOrDefault(field, List.of(values))));
             final Options options = BenchmarkCase.of(each, typed, Map.of()).getFirst().options();
             return BenchmarkCatalogue.combinations(own).stream().map(one -> new BenchmarkCase("",
-                    each, JmhParamsConverter.of(each.getUsername(), one), Map.of(), options, 0));
+                    each, JmhParamsConverter.of(each.getUsername(), one), Map.of(), given,
+                    options, 0));
         }).toList());
     }
 

@@ -10,8 +10,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.openjdk.jmh.runner.BenchmarkListEntry;
 import org.openjdk.jmh.runner.options.Options;
 
 /** Says where the parameters and options that a user gives have no effect. */
@@ -29,18 +29,10 @@ final class ParameterEffects {
     static List<String> notes(final List<BenchmarkCase> cases,
             final Map<String, List<String>> given) {
         final Map<String, Set<String>> idle = new LinkedHashMap<>();
-        cases.stream().collect(Collectors.groupingBy(BenchmarkCase::benchmark, LinkedHashMap::new,
-                Collectors.toList())).forEach((benchmark, own) -> given.forEach((name, values) -> {
-                    final List<String> reasons = own.stream().flatMap(each -> GivenParameters
-                            .whyLeftOut(benchmark, name, values)
-                            .or(() -> new IdleParameters(each).why(name, values)).stream())
-                            .toList();
-                    if (reasons.size() == own.size() && !(reasons.contains(GivenParameters.UNKNOWN)
-                            && cases.stream().anyMatch(each -> each.params().containsKey(name)))) {
-                        idle.computeIfAbsent(BenchmarkCatalogue.shortName(benchmark)
-                                + reasons.getFirst(), _ -> new TreeSet<>()).add(name);
-                    }
-                }));
+        cases.stream().map(BenchmarkCase::benchmark).distinct().forEach(benchmark -> given
+                .forEach((name, values) -> why(benchmark, name, values, cases).ifPresent(why -> idle
+                        .computeIfAbsent(BenchmarkCatalogue.shortName(benchmark) + why,
+                                _ -> new TreeSet<>()).add(name))));
         final Stream<String> unplaced = !given.containsKey(Network.KEY) ? Stream.empty()
                 : cases.stream().flatMap(each -> unusedPlaces(each).stream()).distinct();
         final Stream<String> relayed = cases.stream().filter(PlannedNetwork::isRelayed).limit(1)
@@ -50,6 +42,18 @@ final class ParameterEffects {
                 String.join(", ", each.getValue())
                 + (each.getValue().size() == 1 ? " has" : " have") + " no effect in "
                 + each.getKey())).toList();
+    }
+
+    /** A parameter that a benchmark lacks needs no note if another one has it. */
+    private static Optional<String> why(final BenchmarkListEntry benchmark, final String name,
+            final List<String> values, final List<BenchmarkCase> cases) {
+        final List<Optional<String>> reasons = cases.stream()
+                .filter(each -> each.benchmark().equals(benchmark) && each.given().contains(name))
+                .map(each -> GivenParameters.whyLeftOut(benchmark, name, values)
+                        .or(() -> new IdleParameters(each).why(name, values))).toList();
+        return reasons.isEmpty() || reasons.contains(Optional.empty()) ? Optional.empty()
+                : reasons.getFirst().filter(why -> !why.equals(GivenParameters.UNKNOWN)
+                        || cases.stream().noneMatch(each -> each.params().containsKey(name)));
     }
 
     private static Optional<String> unusedPlaces(final BenchmarkCase in) {

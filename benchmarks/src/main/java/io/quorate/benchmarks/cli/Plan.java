@@ -1,6 +1,7 @@
 package io.quorate.benchmarks.cli;
 
 import io.quorate.benchmarks.input.Declaration;
+import io.quorate.benchmarks.input.MemberSettings;
 import io.quorate.benchmarks.input.Members;
 import io.quorate.benchmarks.input.TomlFiles;
 import io.quorate.benchmarks.input.TomlTable;
@@ -99,6 +100,11 @@ public record Plan(String name, String text, List<Map<String, List<String>>> cel
         words.forEach((key, values) -> {
             try {
                 ParameterPreset.requireKnown(key, WORDS);
+                if (values.stream().anyMatch(value -> value.matches("[^(]*,.*"))
+                        && MemberSettings.keyOf(key).isPresent()) {
+                    throw new BadInputException(key + " has a comma in a value; write a list, as in"
+                            + " [\"a\", \"b\"]");
+                }
                 GivenParameters.requireValid(key, values);
                 check(key, values);
             } catch (final BadInputException e) {

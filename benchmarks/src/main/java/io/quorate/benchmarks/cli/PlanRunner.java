@@ -119,7 +119,7 @@ public final class PlanRunner implements AutoCloseable {
         }
     }
 
-    /** Finds the newest run of a plan's file with this name, on this machine and of this code. */
+    /** Finds the run of this name, machine and code that has most of the forks; else the newest. */
     static Optional<InterruptedRun> earlierRun(final MeasurementPlan.Side side) {
         final Environment here = Environment.capture(RunRecorder.results());
         return InterruptedRun.named(RunRecorder.results(), side.name()).filter(run -> {
@@ -129,7 +129,7 @@ public final class PlanRunner implements AutoCloseable {
                     && there.fact("host", "name").equals(here.fact("host", "name"))
                     && there.processorDifferences(here).isEmpty()
                     && Environment.hostDifferences(there.hosts(), SshHosts.givenFacts()).isEmpty();
-        }).findFirst();
+        }).max(Comparator.comparingInt(run -> wantedForks(side, run.path()).size()));
     }
 
     /** Returns the forks of a run that count for these cases, in the order in which they ran. */

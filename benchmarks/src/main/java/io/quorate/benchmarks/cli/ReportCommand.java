@@ -88,13 +88,14 @@ final class ReportCommand extends Verb {
         final List<RecordedRun> runs = (named.isEmpty() ? List.of(latest()) : named).stream()
                 .map(RecordedRun::openSoFar).toList();
         final List<Figure> all = Figures.of(runs);
-        final HtmlReport report = new HtmlReport(runs, pivot(all, Pivot.viewOf(runs, all)));
+        final HtmlReport report =
+                new HtmlReport(runs, pivot(all, Pivot.viewOf(runs, all)).withCaveatsOf(runs));
         out().print(report.pivot().isEmpty() ? "" : new PivotTables(report.pivot()).render(form));
         out().flush();
         final PrintWriter words =
                 form == PivotTables.Format.TEXT ? out() : spec.commandLine().getErr();
-        runs.stream().flatMap(run -> RunNotes.of(run).stream()).distinct()
-                .forEach(note -> NarrowText.note(words, note));
+        runs.forEach(run -> RunNotes.of(run).forEach(note -> NarrowText.note(words,
+                runs.size() == 1 ? note : run.folder().getFileName() + ": " + note)));
         final Path page = file == null ? report.place() : file;
         report.write(page).forEach(svg -> words.println("picture " + NarrowText.shortened(svg)));
         words.println("report  " + NarrowText.shortened(page));

@@ -21,6 +21,7 @@ import io.quorate.server.cli.BadInputException;
 import io.quorate.server.cli.ExitCode;
 import io.quorate.server.cli.Verb;
 import io.quorate.server.client.RemoteCluster;
+import java.io.File;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -33,6 +34,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.openjdk.jmh.annotations.Mode;
 import org.openjdk.jmh.runner.BenchmarkListEntry;
@@ -149,7 +151,8 @@ final class RunCommand extends Verb {
     private int run(final Plan plan, final PlanResolver resolver, final List<BenchmarkCase> cases,
             final ForkStarter starter) throws IOException {
         final MeasurementPlan.Side side =
-                new MeasurementPlan.Side(plan.name(), cases, starter, plan.view());
+                new MeasurementPlan.Side(plan.name(), CellTable.titled(cases), starter,
+                        plan.view());
         final Optional<InterruptedRun> earlier = plan.text().isEmpty() || isFresh
                 ? Optional.empty() : PlanRunner.earlierRun(side);
         final CellTable cells = new CellTable(cases, resolver.impossible(), earlier
@@ -182,8 +185,9 @@ final class RunCommand extends Verb {
                     .getFirst()), forks.notes());
         }
         if (!failed.isEmpty()) {
-            throw new IllegalStateException(failed.size() + " cells have failed, for the reasons"
-                    + " above; run the plan again to repeat them, or take them out of it");
+            throw new IllegalStateException("no figure, or too few forks, for "
+                    + failed.stream().map(BenchmarkCase::title).collect(Collectors.joining("; "))
+                    + ". Run the plan again to repeat what has failed, or change those cells");
         }
         return ExitCode.OK;
     }
@@ -203,6 +207,12 @@ final class RunCommand extends Verb {
         final List<String> files = words.stream().filter(Plan::isOne).toList();
         final List<String> patterns = words.stream()
                 .filter(word -> !files.contains(word) && !pairs.contains(word)).toList();
+        patterns.stream().filter(word -> word.contains(".") && new File(word).isFile())
+                .forEach(word -> {
+                    throw new BadInputException(word
+                            + " is a file, but a plan's name ends in .toml;"
+                            + " rename it, or give a member's file as --config");
+                });
         final Map<String, List<String>> typed = GivenParameters.parse(pairs);
         if (!patterns.isEmpty()) {
             typed.merge(Plan.MEASURE, patterns,

@@ -7,7 +7,6 @@ import io.quorate.benchmarks.virtual.VirtualElectionRunner;
 import io.quorate.benchmarks.virtual.VirtualElectionRunner.VirtualElectionResult;
 import io.quorate.detector.ElectionSettings.Kind;
 import io.quorate.results.election.ElectionTimes;
-import io.quorate.results.election.LeaderChecks;
 import io.quorate.results.election.LossTolerance;
 import io.quorate.results.election.PauseTolerance;
 import io.quorate.results.network.Network;
@@ -39,8 +38,8 @@ record TunedTimeouts(int nodes, int timeoutMinMs, Network network, Kind election
 
     /** Returns which pauses depose a leader with these settings. */
     PauseTolerance tolerance() {
-        return new PauseTolerance(nodes, heartbeatMs(), timeoutMinMs, LeaderChecks.NONE,
-                network.longestRoundTripMs(nodes), election == Kind.RANKED);
+        return new PauseTolerance(nodes, heartbeatMs(), timeoutMinMs,
+                network.longestRoundTripMs(nodes));
     }
 
     /** Returns how often in an hour the network's losses depose a leader under that load. */

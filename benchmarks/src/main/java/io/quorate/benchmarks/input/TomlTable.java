@@ -11,8 +11,12 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.tomlj.Toml;
+import org.tomlj.TomlArray;
+import org.tomlj.TomlPosition;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.cfg.JsonNodeFeature;
@@ -24,21 +28,24 @@ import tools.jackson.dataformat.toml.TomlMapper;
  */
 public final class TomlTable {
     /** Reads 2.0 as 2, and 0.50 as 0.5. */
-    public static final TomlMapper TOML =
+    private static final TomlMapper TOML =
             TomlMapper.builder().enable(JsonNodeFeature.STRIP_TRAILING_BIGDECIMAL_ZEROES).build();
+    private static final Pattern UNQUOTED = Pattern.compile("(?m)^[^#\"'\n]*=[ \\[]*\\d+m?s");
 
     private final String kind;
     private final String file;
-    private final TomlLineNumbers lines;
+    private final Object places;                         // the same table, with its positions
+    private final int line;
     private final String path;
     private final JsonNode node;
     private final Set<String> known = new LinkedHashSet<>();
 
-    private TomlTable(final String kind, final String file, final TomlLineNumbers lines,
+    private TomlTable(final String kind, final String file, final Object places, final int line,
             final String path, final JsonNode node) {
         this.kind = kind;
         this.file = file;
-        this.lines = lines;
+        this.places = places;
+        this.line = line;
         this.path = path;
         this.node = node;
         if (!node.isMissingNode() && !node.isObject()) {
@@ -54,11 +61,12 @@ public final class TomlTable {
      */
     public static TomlTable parse(final String kind, final String file, final String text) {
         try {
-            return new TomlTable(kind, file, new TomlLineNumbers(text), "", TOML.readTree(text));
+            return new TomlTable(kind, file, Toml.parse(text), 1, "", TOML.readTree(text));
         } catch (final JacksonException e) {
             throw new BadInputException(file + ", line " + (e.getLocation() == null
                     ? "?" : e.getLocation().getLineNr()) + ": invalid TOML: "
-                    + e.getOriginalMessage(), e);
+                    + e.getOriginalMessage() + (UNQUOTED.matcher(text).find()
+                            ? "; put quotes around a value with a unit, as in \"10ms\"" : ""), e);
         }
     }
 
@@ -73,7 +81,23 @@ public final class TomlTable {
 
     /** A table within this one; empty if it is not there. */
     public TomlTable table(final String key) {
-        return new TomlTable(kind, file, lines, TomlLineNumbers.join(path, key), value(key));
+        return new TomlTable(kind, file, placesOf(key), lineOf(key), pathOf(key), value(key));
+    }
+
+    private Object placesOf(final String key) {
+        return places instanceof org.tomlj.TomlTable table ? table.get(List.of(key)) : null;
+    }
+
+    /** Returns the line of a key, which may have dots, or else that of this table. */
+    private int lineOf(final String key) {
+        return !(places instanceof org.tomlj.TomlTable table) ? line
+                : Stream.of(List.of(key), List.of(key.split("\\.", -1)))
+                        .filter(table.keyPathSet(true)::contains).map(table::inputPositionOf)
+                        .findFirst().map(TomlPosition::line).orElse(line);
+    }
+
+    private String pathOf(final String key) {
+        return path.isEmpty() ? key : path + '.' + key;
     }
 
     /** All tables of one name, in their order. */
@@ -82,8 +106,10 @@ public final class TomlTable {
         if (!list.isMissingNode() && !list.isArray()) {
             throw wrong(key, "must be written in double brackets: [[" + key + "]]");
         }
-        return IntStream.range(0, list.size()).mapToObj(i -> new TomlTable(kind, file, lines,
-                TomlLineNumbers.join(path, key) + '[' + i + ']', list.get(i))).toList();
+        return IntStream.range(0, list.size()).mapToObj(i -> placesOf(key) instanceof TomlArray all
+                ? new TomlTable(kind, file, all.get(i), all.inputPositionOf(i).line(),
+                        pathOf(key) + '[' + i + ']', list.get(i))
+                : new TomlTable(kind, file, null, line, pathOf(key), list.get(i))).toList();
     }
 
     /** Returns a key's value, if any; throws with the message {@code rule} if it is invalid. */
@@ -213,6 +239,6 @@ public final class TomlTable {
 
     /** Creates an error with a whole sentence, at the line of that key or else of the table. */
     public BadInputException wrongAt(final String key, final String sentence) {
-        return new BadInputException(file + ", line " + lines.of(path, key) + ": " + sentence);
+        return new BadInputException(file + ", line " + lineOf(key) + ": " + sentence);
     }
 }

@@ -22,7 +22,8 @@ class ParameterRangesTest {
     @Test
     void everyParameterInForceButSeedAndClusterRefusesMinusOne() {
         for (final BenchmarkCase each : Planned.asTyped("-e", "RemoteReads", "-p", "cluster=any")) {
-            for (final String key : each.params().keySet()) {
+            for (final String key : each.params().keySet().stream().filter(name -> GivenParameters
+                    .whyLeftOut(each.benchmark(), name, List.of("-1")).isEmpty()).toList()) {
                 final BenchmarkCase wrong = key.equals("check.interval")
                         ? each.with("detector", "leader-check") : each;
                 assertEquals(!key.matches("seed|cluster"),

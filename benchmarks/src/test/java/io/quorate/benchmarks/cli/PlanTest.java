@@ -102,6 +102,8 @@ class PlanTest {
     @CsvSource(delimiter = '|', value = {
         "hartbeat = '5ms'      | line 2: there is no key hartbeat; did you mean heartbeat?",
         "heartbeat = 5         | line 2: heartbeat = 5 ",
+        "heartbeat = 5ms       | put quotes around a value with a unit",
+        "heartbeat = '5ms,9ms' | line 2: heartbeat has a comma in a value; write a list",
         "forks = [2, 3]        | line 2: forks=2,3 is not valid",
         "nodes = []            | line 2: nodes must be a value or a list of values",
         "window = 8            | no selected benchmark has a parameter window",
@@ -150,6 +152,32 @@ class PlanTest {
                 .contains("election (ms), election-timeout=5..10 heartbeats"));
         assertTrue(said("run", home.resolve("paper.toml").toString(), "trials=11", "--dry-run")
                 .contains("10 forks to measure"));
+    }
+
+    @Test
+    @Tag("ci")
+    void aRunThatWasReportedWhileUnfinishedCanStillBeFinished() throws IOException {
+        final String plan = file(SIMULATED + "heartbeat = ['10ms', '40ms']");
+        said("run", plan);
+        Files.createFile(latest().resolve("INCOMPLETE"));
+        Files.delete(latest().resolve("jmh/05.json"));
+        assertTrue(said("report", "--format", "latex").matches(".*caption\\{[^}]*INCOMPLETE.*"));
+
+        assertTrue(said("run", plan).contains("1 forks to measure"));
+        assertFalse(said("report").contains("INCOMPLETE"));
+        said("run", plan, "heartbeat=10ms");
+        assertTrue(said("run", plan, "--dry-run").contains(" 0 forks to measure"));
+    }
+
+    @Test
+    void aSettingOfOneCellIsNotSaidToBeIdleInAnother() throws IOException {
+        assertEquals(List.of(), Planned.by("run " + file("""
+                [[cell]]
+                measure = "election"
+                check.interval = "5ms"
+                [[cell]]
+                measure = "commits"
+                """)).notes());
     }
 
     private Path latest() {

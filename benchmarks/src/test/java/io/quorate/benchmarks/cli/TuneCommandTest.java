@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.quorate.benchmarks.virtual.VirtualClusterSettings;
 import io.quorate.benchmarks.virtual.VirtualElectionRunner;
 import io.quorate.results.election.HostPauseLog;
-import io.quorate.results.election.LeaderChecks;
 import io.quorate.results.election.PauseTolerance;
 import io.quorate.server.cli.ExitCode;
 import java.io.IOException;
@@ -204,7 +203,7 @@ class TuneCommandTest {
         final int counted = new VirtualElectionRunner(settings).falseElections(
                 new long[] {TimeUnit.MILLISECONDS.toNanos(pauseMs)}, 0.1, seconds);
         final double expected = 0.1 * seconds
-                * new PauseTolerance(3, 10, 50, LeaderChecks.NONE).deposed((double) pauseMs);
+                * new PauseTolerance(3, 10, 50, 0).deposed((double) pauseMs);
         assertEquals(expected, counted, 0.15 * expected + 8, "pauses of " + pauseMs + " ms");
     }
 }

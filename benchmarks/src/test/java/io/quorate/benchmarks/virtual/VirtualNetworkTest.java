@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.quorate.benchmarks.network.NetworkFiles;
 import io.quorate.benchmarks.virtual.VirtualClusterSettings.Wire;
 import io.quorate.results.election.ElectionModel;
-import io.quorate.results.election.LeaderChecks;
 import io.quorate.results.election.LossTolerance;
 import io.quorate.results.election.PauseTolerance;
 import io.quorate.results.network.Network;
@@ -69,7 +68,7 @@ class VirtualNetworkTest {
         }
 
         final double predicted = new LossTolerance(
-                new PauseTolerance(3, 40, timeoutMs, LeaderChecks.NONE), network, 0).perHour();
+                new PauseTolerance(3, 40, timeoutMs, 0), network, 0).perHour();
         assertTrue(deposed > predicted / 2 && deposed < predicted + 3 * Math.sqrt(predicted),
                 deposed + " elections, and " + predicted + " were predicted");
     }
@@ -85,7 +84,7 @@ class VirtualNetworkTest {
                 .falseElections(new long[] {TimeUnit.MILLISECONDS.toNanos(pauseMs)}, 0.05, seconds);
 
         final double expected = 0.05 * seconds
-                * new PauseTolerance(3, 40, 200, LeaderChecks.NONE, 70, false)
+                * new PauseTolerance(3, 40, 200, 70)
                         .deposed((double) pauseMs);
         assertEquals(expected, counted, 0.2 * expected + 2);
     }

@@ -4,6 +4,7 @@ import io.quorate.results.Links;
 import io.quorate.results.ResultsException;
 import io.quorate.results.compare.ComparisonRow.ComparisonVerdict;
 import io.quorate.results.network.Network;
+import io.quorate.results.run.ForkLedger;
 import io.quorate.results.run.RecordedRun;
 import io.quorate.results.run.Series;
 import io.quorate.results.stats.FigureFormat;
@@ -14,6 +15,7 @@ import io.quorate.results.view.DisplayUnit;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -129,6 +131,11 @@ public record Comparison(
         if (obstacles.isEmpty() && a.environment().hasOtherBootThan(b.environment())) {
             caveats.add("A and B have different boot ids, so they may come from different machines"
                     + " that look alike");
+        }
+        if (!a.path().equals(b.path()) && !Collections.disjoint(ForkLedger.read(a.path()).forks(),
+                ForkLedger.read(b.path()).forks())) {
+            caveats.add("one run has taken forks over from the other, so those are compared with"
+                    + " themselves; measure one side with --fresh");
         }
         final List<String> notes = new ArrayList<>();
         final List<ComparisonRow.Unjudged> rows = new ArrayList<>();

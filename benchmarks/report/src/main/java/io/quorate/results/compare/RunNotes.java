@@ -5,7 +5,6 @@ import static java.util.stream.Collectors.toList;
 import static java.util.stream.Collectors.toSet;
 
 import io.quorate.results.run.EarlierRuns;
-import io.quorate.results.run.ForkLedger;
 import io.quorate.results.run.Measure;
 import io.quorate.results.run.Parameters;
 import io.quorate.results.run.RecordedRun;
@@ -31,7 +30,6 @@ public final class RunNotes {
         if (run.isFinished()) {
             journal.failures().forEach(failure -> notes.add(failure.note()));
         } else {
-            notes.add("the run is INCOMPLETE, so cells may lack forks or be missing");
             journal.failures().forEach(failure -> notes.add(
                     "a fork of " + failure.title() + " failed (" + failure.reason() + ")"));
         }
@@ -43,8 +41,7 @@ public final class RunNotes {
         }
         run.trials().stream().flatMap(trial -> EarlierRuns.formerMethod(trial).stream())
                 .forEach(notes::add);
-        notes.addAll(ForkLedger.read(run.path()).notes());
-        run.coldForks().ifPresent(notes::add);
+        notes.addAll(run.caveats());
         untimed(run).ifPresent(notes::add);
         final List<Trial> trials = run.trials().stream()
                 .filter(trial -> !trial.flags().contains(Trial.WARMUP)).toList();

@@ -37,9 +37,7 @@ public record LossTolerance(PauseTolerance timing, Network network, int rate) {
 
     /** Returns how many losses in a row delay an answer for too long. */
     private int lossesToDepose(final Link link, final double spacingMs) {
-        final double ofLeader = timing.timeoutMin() - timing.heartbeat();
-        final double limitMs = timing.checks().isOn()
-                ? Math.min(ofLeader, timing.checks().suspicionMs()) : ofLeader;
+        final double limitMs = timing.timeoutMin() - timing.heartbeat();
         final double slackMs = limitMs - link.longestRoundTripNs() / NANOS_PER_MILLI;
         int losses = 0;
         double lateMs = 0;

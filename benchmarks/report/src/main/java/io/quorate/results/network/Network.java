@@ -153,14 +153,6 @@ public record Network(String name, List<String> members, String client, Link bet
         return longestRoundTripNs(nodes) / 1e6;
     }
 
-    /**
-     * Returns what a timeout should grow by among that many members: two round trips in whole
-     * milliseconds, one for the answer and one for the repair of a loss.
-     */
-    public int allowanceMs(final int nodes) {
-        return (int) Math.ceil(2 * longestRoundTripMs(nodes));
-    }
-
     /** Names the longest round trip, for a sentence that says what a timeout must exceed. */
     public String describeRoundTrip(final int nodes) {
         final String millis = Link.millis(longestRoundTripNs(nodes));

@@ -100,8 +100,9 @@ public record HtmlReport(List<RecordedRun> runs, Pivot pivot) {
     }
 
     private String comparison(final RecordedRun other, final Function<Comparison, String> text) {
-        final String title = tag("h2", "B is " + other.info().name() + ", and A is "
-                + runs.getFirst().info().name());
+        final String title = tag("h2", "B is " + other.info().name() + " of "
+                + other.info().startedUtc() + ", and A is " + runs.getFirst().info().name() + " of "
+                + runs.getFirst().info().startedUtc());
         try {
             return title + tag("pre", !other.isFinished() || !runs.getFirst().isFinished()
                     ? "not compared: a run is INCOMPLETE"

@@ -24,6 +24,8 @@ public record BenchmarkMetric(String name, Unit unit, List<Double> quantiles, bo
         OPS_PER_SECOND,
         /** Unwanted events per minute: less is better. */
         PER_MINUTE,
+        /** Bytes for each operation: less is better. */
+        BYTES,
         /** A time by that of the same machine's floor: less is better. */
         TIMES_FLOOR,
         /** A rate by that of the same machine's floor: more is better. */

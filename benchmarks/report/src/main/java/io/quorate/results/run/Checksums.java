@@ -11,7 +11,6 @@ import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -20,7 +19,9 @@ import java.util.stream.Stream;
  */
 final class Checksums {
     private static final String FILE = "SHA256SUMS";
-    private static final Set<String> UNSEALED = Set.of(FILE, RunFolder.INCOMPLETE, RunPart.PARTS);
+    /** Besides the run's own scaffolding, these are made from its data and can be made again. */
+    private static final String UNSEALED = String.join("|", FILE, RunFolder.INCOMPLETE,
+            RunPart.PARTS, "results\\.csv", ".*\\.(html|svg)");
 
     private Checksums() {
     }
@@ -31,7 +32,7 @@ final class Checksums {
         try (Stream<Path> tree = Files.walk(run)) {
             for (final Path file : tree.filter(Files::isRegularFile).sorted().toList()) {
                 final String name = run.relativize(file).toString().replace('\\', '/');
-                if (!UNSEALED.contains(name.replaceFirst("/.*", ""))) {
+                if (!name.replaceFirst("/.*", "").matches(UNSEALED)) {
                     lines.add(sha256(file) + "  " + name);
                 }
             }

@@ -6,7 +6,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.stream.Collectors;
@@ -91,18 +90,21 @@ public record ForkLedger(List<Fork> forks) {
     public List<String> notes() {
         return forks.stream().map(Fork::sitting).distinct().sorted().skip(1).map(sitting -> {
             final List<Fork> added = forks.stream().filter(f -> f.sitting == sitting).toList();
-            final List<String> values = new ArrayList<>(valuesIn(added.stream()));
-            values.removeAll(valuesIn(forks.stream().filter(fork -> fork.sitting < sitting)));
+            final List<String> values = added.stream().flatMap(fork -> news(fork, forks.stream()
+                    .filter(old -> old.sitting < sitting && old.benchmark.equals(fork.benchmark))
+                    .toList())).distinct().toList();
             return added.size() + " of " + forks.size() + " forks were added later and were not"
                     + " interleaved with the earlier ones"
-                    + (values.isEmpty() ? "" : ", among them all with " + String.join(", ", values))
+                    + (values.isEmpty() ? "" : ", among them all of " + String.join(", ", values))
                     + "; results.csv gives them the sitting " + sitting;
         }).toList();
     }
 
-    private static List<String> valuesIn(final Stream<Fork> some) {
-        return some.flatMap(fork -> fork.params.entrySet().stream())
-                .map(param -> param.getKey() + "=" + Parameters.brief(param.getValue()))
-                .distinct().toList();
+    /** Names what a fork has and none of its benchmark's earlier ones had. */
+    private static Stream<String> news(final Fork fork, final List<Fork> earlier) {
+        return earlier.isEmpty() ? Stream.of(Series.titleOf(fork.benchmark))
+                : fork.params.entrySet().stream().filter(param -> earlier.stream()
+                        .noneMatch(old -> old.params.entrySet().contains(param)))
+                        .map(param -> param.getKey() + "=" + Parameters.brief(param.getValue()));
     }
 }

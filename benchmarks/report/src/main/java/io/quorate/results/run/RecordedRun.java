@@ -91,6 +91,13 @@ public record RecordedRun(Path path, RunInfo info, Environment environment, List
         return isOfPlainJmh() || path.endsWith(RunFolder.SO_FAR) ? path.resolveSibling("") : path;
     }
 
+    /** Returns what no caption may leave out, without full stops. */
+    public List<String> caveats() {
+        return Stream.of(Stream.of("the run is INCOMPLETE, so cells may lack forks or be missing")
+                .filter(_ -> !isFinished()), ForkLedger.read(path).notes().stream(),
+                coldForks().stream()).flatMap(each -> each).toList();
+    }
+
     /** Says in how many forks of a rate the JIT compiler was at work for half of the time. */
     public Optional<String> coldForks() {
         final Map<String, Long> spareNs = IterationNoise.read(path.resolve(IterationNoise.FILE))

@@ -52,18 +52,6 @@ public final class FigureFormat {
                         .scaleByPowerOfTen(-3 * magnitude).toPlainString() + MAGNITUDES[magnitude];
     }
 
-    /** Formats only the estimate, for a table that has a column for the {@link #range}. */
-    public static String estimate(final Interval figure) {
-        return column(List.of(figure)).apply(figure.estimate());
-    }
-
-    /** Formats only the interval, as {@code 4.0 .. 5.1}; a dash if there is none. */
-    public static String range(final Interval figure) {
-        final DoubleFunction<String> format = column(List.of(figure));
-        return !figure.isBounded() ? "-"
-                : format.apply(figure.low()) + " .. " + format.apply(figure.high());
-    }
-
     private static double exponent(final double value) {
         return Math.floor(Math.log10(Math.abs(value)));
     }

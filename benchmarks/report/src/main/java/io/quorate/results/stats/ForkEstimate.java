@@ -1,6 +1,7 @@
 package io.quorate.results.stats;
 
 import java.util.Arrays;
+import org.apache.commons.statistics.descriptive.Variance;
 import org.apache.commons.statistics.distribution.TDistribution;
 
 /**
@@ -27,8 +28,8 @@ public record ForkEstimate(double log, double variance, double freedom) {
         if (logs.length < 2) {
             return new ForkEstimate(mean, Double.NaN, 0);
         }
-        final double squares = Arrays.stream(logs).map(log -> (log - mean) * (log - mean)).sum();
-        return new ForkEstimate(mean, squares / (logs.length - 1) / logs.length, logs.length - 1);
+        return new ForkEstimate(mean, Variance.of(logs).getAsDouble() / logs.length,
+                logs.length - 1);
     }
 
     /**

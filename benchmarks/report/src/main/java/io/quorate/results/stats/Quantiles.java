@@ -4,6 +4,7 @@ import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.Arrays;
 import java.util.OptionalDouble;
+import org.apache.commons.statistics.descriptive.Quantile.EstimationMethod;
 
 /**
  * The exact quantiles of one sample, each an observation that really occurred (nearest rank: the
@@ -66,11 +67,8 @@ public final class Quantiles {
      * The nearest rank of a small sample is too low: of two observations it is the smaller one.
      */
     double interpolated(final double q) {
-        final int last = sorted.length - 1;
-        final double place = Math.max(0, Math.min(last, q * sorted.length + (q - 2) / 3));
-        final int below = (int) place;
-        return sorted[below]
-                + (place - below) * (sorted[Math.min(last, below + 1)] - sorted[below]);
+        return org.apache.commons.statistics.descriptive.Quantile.withDefaults()
+                .with(EstimationMethod.HF8).evaluate(sorted.length, i -> sorted[i], q);
     }
 
     /** Returns quantile {@code q}, in (0, 1), or the reason why the sample is too small for it. */

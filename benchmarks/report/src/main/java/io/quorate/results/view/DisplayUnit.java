@@ -23,6 +23,7 @@ public record DisplayUnit(String symbol, double size) {
             case NANOS -> ofNanos(typical);
             case OPS_PER_SECOND -> OPS_PER_SECOND;
             case PER_MINUTE -> new DisplayUnit("1/min", 1);
+            case BYTES -> new DisplayUnit("B/op", 1);
             case TIMES_FLOOR, OF_FLOOR -> RATIO;
         };
     }

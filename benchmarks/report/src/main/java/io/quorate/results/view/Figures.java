@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.DoubleFunction;
 import java.util.stream.Stream;
 
@@ -34,6 +35,8 @@ public final class Figures {
 
     private static final String NEEDLESS = "needless elections";
     private static final String ELECTION = Measure.ELECTION_NS.title();
+    /** A model's median takes many draws, and each view of a run asks for it. */
+    private static final Map<ElectionModel, Double> MODELLED_NS = new ConcurrentHashMap<>();
 
     private final RecordedRun run;
     private final List<Trial> trials;
@@ -82,7 +85,8 @@ public final class Figures {
         if (metric.name().equals(ELECTION)) {
             ElectionModel.of(series.params()).ifPresent(model -> figures.add(figure(series,
                     "modelled election", Figure.MEDIAN, metric.unit(),
-                    Interval.unbounded(1e6 * model.quantile(0.5)), false)));
+                    Interval.unbounded(MODELLED_NS.computeIfAbsent(model,
+                            _ -> 1e6 * model.quantile(0.5))), false)));
         } else if (metric.name().equals(Measure.FAILOVER_NS.title())) {
             NeedlessElections.of(series, trials).filter(seen -> seen.watchedNs() > 0)
                     .ifPresent(seen -> figures.add(figure(series, NEEDLESS, "",

@@ -36,7 +36,7 @@ public final class Pivot {
     /** These are named even if all figures agree in them. */
     private static final List<String> ESSENTIAL = List.of("nodes", Parameters.HEARTBEAT,
             Parameters.TIMEOUT, Parameters.CHECK_INTERVAL, Parameters.CHECK_TIMEOUT, "fault",
-            "window", "rate", "durability", Network.KEY, Network.ROUND_TRIP);
+            "window", "rate", "durability", "server", Network.KEY, Network.ROUND_TRIP);
     /** Of parameters that change together, the first one here names the rows. */
     private static final List<String> LEADING = List.of(BENCHMARK, "peer", "nodes",
             Parameters.HEARTBEAT, Parameters.CHECK_INTERVAL, Parameters.TIMEOUT);
@@ -45,6 +45,7 @@ public final class Pivot {
     private final List<String> lines;
     private final List<Column> columns = new ArrayList<>();
     private final List<String> keys;
+    private List<String> caveats = List.of();
 
     /** One figure, with the values that are shown for its parameters. */
     record Entry(Map<String, String> values, Figure figure) {
@@ -98,7 +99,19 @@ public final class Pivot {
     /** Arranges the figures of these runs as the first one's plan asks. */
     public static Pivot of(final List<RecordedRun> runs) {
         final List<Figure> all = Figures.of(runs);
-        return new Pivot(all, viewOf(runs, all));
+        return new Pivot(all, viewOf(runs, all)).withCaveatsOf(runs);
+    }
+
+    /** Has the captions say what limits the figures of these runs, and returns this pivot. */
+    public Pivot withCaveatsOf(final List<RecordedRun> runs) {
+        caveats = runs.stream().flatMap(run -> run.caveats().stream()).distinct()
+                .map(caveat -> "Note: " + caveat + ".").toList();
+        return this;
+    }
+
+    /** Returns the sentences for the caption of a table or a picture that stands alone. */
+    String caption(final List<String> notes) {
+        return Stream.concat(notes.stream(), caveats.stream()).collect(Collectors.joining(" "));
     }
 
     /** Returns the view of the first run's plan, without what the figures lack. */

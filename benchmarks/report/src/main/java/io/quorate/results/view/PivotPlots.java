@@ -75,7 +75,7 @@ public final class PivotPlots {
                 + " by " + x, PivotTables.legend(figures)
                         + (figures.stream().anyMatch(Figure::isFailed)
                                 ? " A hollow marker has missed its offered rate. " : " ")
-                        + String.join(" ", pivot.conditions(columns)),
+                        + pivot.caption(pivot.conditions(columns)),
                 axis, columns.stream().flatMap(column -> panels(column, axis)).toList()).split();
     }
 

@@ -22,6 +22,8 @@ import org.apache.commons.text.WordUtils;
 public final class PivotTables {
     /** The width of a terminal. */
     public static final int COLUMNS = 100;
+    /** About as many letters fit across a page, in small print. */
+    private static final int PAGE_COLUMNS = 120;
 
     private final Pivot pivot;
 
@@ -52,9 +54,9 @@ public final class PivotTables {
                     .collect(Collectors.joining());
             case MARKDOWN -> groups().stream().map(parts -> table(parts).markdown() + "\n")
                     .collect(Collectors.joining()) + String.join(" ", notes()) + "\n";
-            case LATEX -> "% needs \\usepackage{booktabs}\n" + groups().stream()
+            case LATEX -> "% needs \\usepackage{booktabs}\n" + fitting(PAGE_COLUMNS).stream()
                     .map(parts -> "\\begin{table*}\n\\centering\\footnotesize\n\\caption{"
-                            + TextTable.escapeLatex(String.join(" ", notes(parts.stream()
+                            + TextTable.escapeLatex(pivot.caption(notes(parts.stream()
                                     .map(Part::column).distinct().toList())))
                             + "}\n" + table(parts).latex() + "\\end{table*}\n")
                     .collect(Collectors.joining("\n"));
@@ -64,16 +66,28 @@ public final class PivotTables {
 
     /** Returns only the tables, each followed by a blank line and no wider than a terminal. */
     public String text() {
-        final StringBuilder text = new StringBuilder();
+        return fitting(COLUMNS).stream().map(parts -> table(parts) + "\n")
+                .collect(Collectors.joining());
+    }
+
+    /** Divides the columns among tables of that width; those of one metric stay together. */
+    private List<List<Part>> fitting(final int width) {
+        final List<List<Part>> tables = new ArrayList<>();
         for (final List<Part> parts : groups()) {
             for (int from = 0, to = 1; from < parts.size(); from = to++) {
-                while (to < parts.size() && table(parts.subList(from, to + 1)).width() <= COLUMNS) {
+                while (to < parts.size() && table(parts.subList(from, to + 1)).width() <= width) {
                     to++;
                 }
-                text.append(table(parts.subList(from, to))).append('\n');
+                int whole = to;
+                while (whole > from && whole < parts.size()
+                        && parts.get(whole).column.equals(parts.get(whole - 1).column)) {
+                    whole--;
+                }
+                to = whole > from ? whole : to;
+                tables.add(parts.subList(from, to));
             }
         }
-        return text.toString();
+        return tables;
     }
 
     /** Says how to read the figures, and under which conditions they were measured. */
@@ -98,10 +112,12 @@ public final class PivotTables {
     static String legend(final List<Figure> figures) {
         final IntSummaryStatistics forks =
                 figures.stream().mapToInt(Figure::forks).summaryStatistics();
-        return forks.getMax() <= 1 ? "Medians of a single fork, which has no interval."
+        return (forks.getMax() <= 1 ? "Medians of a single fork, which has no interval."
                 : "Medians unless named otherwise, with 95 % intervals across " + forks.getMin()
                         + (forks.getMin() == forks.getMax() ? "" : " to " + forks.getMax())
-                        + " forks.";
+                        + " forks.")
+                + (figures.stream().anyMatch(each -> each.statistic().isEmpty())
+                        ? " Needless elections are a count, with Poisson's interval." : "");
     }
 
     /** Breaks a text after a label into lines for a terminal. */

@@ -2,7 +2,6 @@ package io.quorate.results.compare;
 
 import io.quorate.results.election.ElectionTimes;
 import io.quorate.results.election.HostPauseLog;
-import io.quorate.results.election.LeaderChecks;
 import io.quorate.results.election.PauseTolerance;
 import io.quorate.results.election.SpuriousElectionEstimate;
 import io.quorate.results.run.BenchmarkMetric;
@@ -176,6 +175,6 @@ public final class IntervalCoverage {
                             ? List.of(new HostPauseLog.Pauses(1000, 1)) : List.of()));
         }
         return SpuriousElectionEstimate.of(HostPauseLog.ofMinutes(minutes),
-                new PauseTolerance(3, 10, 100, LeaderChecks.NONE)).atMost();
+                new PauseTolerance(3, 10, 100, 0)).atMost();
     }
 }

@@ -25,7 +25,7 @@ class SpuriousElectionEstimateTest {
     private static final int LONG = 2000;            // days, to see what is true
 
     private static PauseTolerance timeouts(final double min) {
-        return new PauseTolerance(3, min / 10, min, LeaderChecks.NONE);
+        return new PauseTolerance(3, min / 10, min, 0);
     }
 
     private static Histogram minute(final int number, final double... pausesMs) {

@@ -54,7 +54,7 @@ class HtmlReportTest {
         final String html = Files.readString(report());
         assertFalse(html.contains("<link"), "a stylesheet from elsewhere");
         assertFalse(html.contains("<script"), "a script");
-        assertTrue(html.contains("B is fast, and A is raft-default"));
+        assertTrue(html.contains("B is fast of 2026"));
         assertTrue(html.contains("different: B faster"));
         assertTrue(html.contains("./quorate run Failover"));
     }

@@ -10,6 +10,7 @@ import io.quorate.results.Links;
 import io.quorate.results.run.JmhJson;
 import io.quorate.results.run.PeerSeries;
 import io.quorate.results.run.Series;
+import io.quorate.results.stats.FigureFormat;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -25,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.ObjectMapper;
 import tools.jackson.databind.util.RawValue;
 
-class PeerResultTablesTest {
+class PeerReportTest {
     private static final PeerKind AERON = PeerKind.AERON_CLUSTER;
 
     @TempDir
@@ -40,8 +41,7 @@ class PeerResultTablesTest {
         commits(PeerKind.QUORATE, 2_000_000, 1_600_000, 2_500_000);
         commits(AERON, 250_000);
 
-        assertShown("32 64 quorate network loopback 2.00M 1.15M .. 3.48M 1.00 - 50.0",
-                "32 64 aeron-cluster network loopback 250k - 0.125 - 50.0");
+        assertShown("quorate 2000k (1149k to 3482k)", "aeron-cluster 250k 0.125");
     }
 
     @Test
@@ -49,8 +49,7 @@ class PeerResultTablesTest {
         commits(AERON, 250_000);
         fail("aeron-cluster (threads), 32 B, window 64", "lost: 5 commands");
 
-        assertShown("aeron-cluster network loopback ERROR\n",
-                "ERROR in aeron-cluster (threads), 32 B, window 64: lost: 5 commands\n");
+        assertShown("ERROR in aeron-cluster (threads), 32 B, window 64: lost: 5 commands\n");
         assertFalse(text().contains("250"), text());
     }
 
@@ -59,8 +58,7 @@ class PeerResultTablesTest {
         failovers(PeerKind.QUORATE, "common", "[500, 600, 700], [510, 900]");
         failovers(AERON, "common", "[1000]");
 
-        assertShown("quorate common 50 500 5 500 650 233 .. 1812 900 1.00 -\n",
-                "aeron-cluster common 50 500 1 1000 - - 1000 - -\n");
+        assertShown("quorate 650 (233 to 1812) 900\n", "aeron-cluster 1000\n");
     }
 
     @Test
@@ -69,18 +67,18 @@ class PeerResultTablesTest {
         failovers(AERON, "lowest", "[100]");
         fail("aeron-cluster, failovers, lowest", "waited in vain");
 
-        assertShown("aeron-cluster common 50 500 1 1000", "aeron-cluster lowest 10 200 ERROR\n");
+        assertEquals(List.of("common"), tables().failovers().stream()
+                .map(each -> each.params().get("setting")).toList());
+        assertShown("ERROR in aeron-cluster, failovers, lowest");
     }
 
     @Test
-    void theFastestLayoutIsShownAndTheOthersAreKept() {
+    void theFastestLayoutIsShown() {
         commits(AERON, "threads", 64, 300_000);
         commits(AERON, "one-thread", 64, 500_000);
 
-        assertShown("aeron-cluster network loopback 500k", " one-thread\n");
-        final String layouts = tables().layouts().toString().replaceAll(" +", " ");
-        assertTrue(layouts.contains("aeron-cluster threads 300k"), layouts);
-        assertTrue(layouts.contains("aeron-cluster one-thread 500k"), layouts);
+        assertEquals("one-thread", tables().commits().getFirst().params().get("layout"));
+        assertShown("500k");
     }
 
     @Test
@@ -103,8 +101,9 @@ class PeerResultTablesTest {
         commits(PeerKind.of("quorate-deployed-keys"), 350, 700, 350, 700, 525);
         commits(PeerKind.AERON_CLUSTER_DEPLOYED, 200, 400, 200, 400, 300);
 
-        assertShown("quorate-deployed 32 64 2.50 2.50 .. 2.50 1.00",
-                "quorate-deployed-keys 32 64 1.75 1.75 .. 1.75 1.00");
+        assertEquals(List.of("2.50 (2.50 to 2.50)", "1.75 (1.75 to 1.75)"), tables().commits()
+                .stream().filter(each -> each.label().equals("commits / Aeron Cluster's"))
+                .map(each -> FigureFormat.of(each.value())).toList());
     }
 
     @Test
@@ -167,8 +166,8 @@ class PeerResultTablesTest {
                 List.of(32), List.of(64), List.of(), 1, 2, 3);
     }
 
-    private PeerResultTables tables() {
-        return new PeerResultTables(plan(), new PeerResults(series, costs, failures));
+    private PeerReport tables() {
+        return new PeerReport(plan(), new PeerResults(series, costs, failures));
     }
 
     private String text() {
