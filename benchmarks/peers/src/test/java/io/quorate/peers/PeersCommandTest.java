@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.quorate.benchmarks.process.TestHosts;
 import io.quorate.results.Links;
 import io.quorate.results.compare.NetworkSetup;
+import io.quorate.results.run.ForkLedger;
 import io.quorate.results.run.PeerSeries;
 import io.quorate.results.run.RecordedRun;
 import io.quorate.results.run.RunJournal;
@@ -73,7 +74,8 @@ class PeersCommandTest extends PeersCommandLine {
                 + LineProtocolPeerTest.program() + "\n");
         out.getBuffer().setLength(0);
         assertEquals(0, run(typed + " --resume"), out + "\n" + err);
-        assertTrue(out.toString().contains("[1/1] mine"), out::toString);
+        assertEquals(2, ForkLedger.read(RecordedRun.locate(home.resolve("results/runs/latest")))
+                .forks().size(), "the first system is not measured again");
         assertEquals(1, RunJournal
                 .read(RecordedRun.open(home.resolve("results/runs/latest")).path())
                 .codeOfCases().size());

@@ -34,9 +34,9 @@ public final class Pivot {
     static final String NONE = "-";
 
     /** These are named even if all figures agree in them. */
-    private static final List<String> ESSENTIAL = List.of("nodes", Parameters.HEARTBEAT,
+    private static final List<String> ESSENTIAL = List.of("peer", "nodes", Parameters.HEARTBEAT,
             Parameters.TIMEOUT, Parameters.CHECK_INTERVAL, Parameters.CHECK_TIMEOUT, "fault",
-            "window", "rate", "durability", "server", Network.KEY, Network.ROUND_TRIP);
+            "payload", "window", "rate", "durability", "server", Network.KEY, Network.ROUND_TRIP);
     /** Of parameters that change together, the first one here names the rows. */
     private static final List<String> LEADING = List.of(BENCHMARK, "peer", "nodes",
             Parameters.HEARTBEAT, Parameters.CHECK_INTERVAL, Parameters.TIMEOUT);
