@@ -136,7 +136,7 @@ record PeerReport(PeerComparisonPlan plan, PeerResults results) {
     private static Figure figure(final Series of, final String name,
             final BenchmarkMetric.Unit unit, final Interval value) {
         return new Figure(of.title(), of.params(SHOWN), name, Figure.MEDIAN, unit, value,
-                of.observations().forks(), of.observations().n(), true);
+                of.observations().forks(), of.observations().n());
     }
 
     /** Draws latency against offered load, and returns it as a table. */

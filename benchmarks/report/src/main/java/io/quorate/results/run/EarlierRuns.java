@@ -172,11 +172,10 @@ public final class EarlierRuns {
                 paramsOfCell(row), "election", q, BenchmarkMetric.Unit.NANOS,
                 new Interval(number.applyAsDouble(q + "_ms"), number.applyAsDouble(q + "_low_ms"),
                         number.applyAsDouble(q + "_high_ms")).dividedBy(1e-6),
-                (int) number.applyAsDouble("forks"), (long) number.applyAsDouble("n"), true)),
+                (int) number.applyAsDouble("forks"), (long) number.applyAsDouble("n"))),
                 Stream.of(new Figure("Sweep", paramsOfCell(row), "needless elections", "at most",
                         BenchmarkMetric.Unit.PER_MINUTE,
-                        Interval.unbounded(number.applyAsDouble("most_per_hour") / 60), 0, 0,
-                        true)))
+                        Interval.unbounded(number.applyAsDouble("most_per_hour") / 60), 0, 0)))
                 .filter(figure -> !Double.isNaN(figure.value().estimate()));
     }
 }

@@ -23,11 +23,11 @@ public record Figure(String benchmark, SortedMap<String, String> params, Map<Str
         long n, boolean isMain, boolean isFailed) {
     public static final String MEDIAN = "p50";
 
-    /** A figure whose parameters were all given as they are. */
+    /** A main figure whose parameters were all given as they are. */
     public Figure(final String benchmark, final SortedMap<String, String> params,
             final String metric, final String statistic, final BenchmarkMetric.Unit unit,
-            final Interval value, final int forks, final long n, final boolean isMain) {
-        this(benchmark, params, Map.of(), metric, statistic, unit, value, forks, n, isMain, false);
+            final Interval value, final int forks, final long n) {
+        this(benchmark, params, Map.of(), metric, statistic, unit, value, forks, n, true, false);
     }
 
     /** Returns a copy with other parameters and rules. */

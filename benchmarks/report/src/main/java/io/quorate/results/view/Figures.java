@@ -99,8 +99,8 @@ public final class Figures {
 
     private static Figure figure(final Series of, final String metric, final String statistic,
             final BenchmarkMetric.Unit unit, final Interval value, final boolean isMain) {
-        return new Figure(of.title(), of.params(), metric, statistic, unit, value,
-                of.observations().forks(), of.observations().n(), isMain);
+        return new Figure(of.title(), of.params(), Map.of(), metric, statistic, unit, value,
+                of.observations().forks(), of.observations().n(), isMain, false);
     }
 
     /** A failover includes an election, which is shown unless a benchmark has only elections. */

@@ -23,7 +23,7 @@ class PivotTest {
     private static Figure failover(final String params, final double millis) {
         return new Figure("Failover", new TreeMap<>(Parameters.parse(params)), "failover",
                 Figure.MEDIAN, BenchmarkMetric.Unit.NANOS,
-                new Interval(1e6 * millis, 0.98e6 * millis, 1.02e6 * millis), 5, 50, true);
+                new Interval(1e6 * millis, 0.98e6 * millis, 1.02e6 * millis), 5, 50);
     }
 
     private static final List<Figure> GRID = List.of(
