@@ -42,6 +42,7 @@
     <module>server</module>
     <module>benchmarks/report</module>
     <module>benchmarks</module>
+    <module>benchmarks/tools</module>
     <module>benchmarks/peers</module>
   </modules>
 

@@ -74,6 +74,8 @@ public final class Build {
                         "examples");                     // the server's archive has them too
             case "peers" -> new Build(home, "benchmarks/peers", "quorate-peers.jar",
                     "io.quorate.peers.Main", "benchmarks examples");
+            case "gate", "publish", "endure", "history" -> new Build(home, "benchmarks/tools",
+                    "quorate-tools.jar", "io.quorate.tools.Main", SUITE + " benchmarks/tools");
             default -> new Build(home, "benchmarks", "benchmarks.jar",
                     "io.quorate.benchmarks.cli.Main", SUITE);
         };

@@ -76,15 +76,14 @@ public final class Quorate {
     private static final List<Class<? extends Verb>> FIRST_VERBS = List.of(QuickCommand.class,
             TuneCommand.class, RunCommand.class, CompareCommand.class, ReportCommand.class,
             NodeCommand.class, ClientCommand.class);
-    private static final List<Class<? extends Verb>> MORE_VERBS = List.of(
-            GateCommand.class, PublishCommand.class, RecoverCommand.class, ListCommand.class,
-            SimCommand.class, DoctorCommand.class, ClientHistoryCommand.class, EndureCommand.class,
-            ScenarioCommand.class, InitCommand.class, KeygenCommand.class, BackupCommand.class);
+    private static final List<Class<? extends Verb>> MORE_VERBS = List.of(RecoverCommand.class,
+            ListCommand.class, SimCommand.class, DoctorCommand.class, ScenarioCommand.class,
+            InitCommand.class, KeygenCommand.class, BackupCommand.class);
     private static final List<Class<? extends Verb>> VERBS =
             Stream.concat(FIRST_VERBS.stream(), MORE_VERBS.stream()).toList();
     /** Verbs that the launcher hands to other jars. */
     private static final List<String> ELSEWHERE =
-            List.of("peers", "status", "members");
+            List.of("peers", "status", "members", "gate", "publish", "endure", "history");
     private static final Set<String> QUESTIONS = Set.of("--help", "help");
 
     private final PrintWriter out;
@@ -177,7 +176,7 @@ public final class Quorate {
      * Builds the parser with only the commands that {@code isAskedFor} accepts, as loading a
      * command takes time.
      */
-    CommandLine commands(final Predicate<String> isAskedFor) {
+    public CommandLine commands(final Predicate<String> isAskedFor) {
         final CommandLine commands = new CommandLine(this);
         for (final Class<? extends Verb> verb : VERBS) {
             if (isAskedFor.test(name(verb))) {

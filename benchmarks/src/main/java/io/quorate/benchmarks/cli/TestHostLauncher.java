@@ -17,7 +17,7 @@ import java.util.OptionalInt;
  * Runs a command again on the client's test host, if its benchmarks need test hosts. The whole
  * command moves there and not just its forks, because JMH talks to a fork over loopback.
  */
-final class TestHostLauncher {
+public final class TestHostLauncher {
     private static final int MEMBERS = 3;                // of a benchmark without "nodes"
     private static final int MEMBERS_MAX = 64;           // the benchmark itself refuses more
 
@@ -50,7 +50,7 @@ final class TestHostLauncher {
                 .map(params -> params.getOrDefault("nodes", ""))
                 .filter(nodes -> nodes.matches("\\d{1,9}")).mapToInt(Integer::parseInt)
                 .reduce(MEMBERS, Math::max);
-        return OptionalInt.of(run(Math.min(members, MEMBERS_MAX), arguments));
+        return OptionalInt.of(run(Math.min(members, MEMBERS_MAX), Main.class, arguments));
     }
 
     /** Returns the command line that runs {@code quorate ARGUMENTS} in a JVM like this one. */
@@ -62,9 +62,9 @@ final class TestHostLauncher {
     }
 
     /** Creates hosts for that many members, runs the command, and returns its exit code. */
-    static int run(final int members, final List<String> arguments) {
+    public static int run(final int members, final Class<?> main, final List<String> arguments) {
         try (TestHosts hosts = new TestHosts(members)) {
-            return OrphanGuard.run(hosts.onClient(again(Main.class, arguments)));
+            return OrphanGuard.run(hosts.onClient(again(main, arguments)));
         } catch (final IOException e) {
             throw new UncheckedIOException("cannot run on test hosts (" + e.getMessage()
                     + "); use -p links=loopback, or --links loopback for gate", e);

@@ -108,17 +108,17 @@ public final class VirtualCluster implements ExactTiming {
     }
 
     /** Bytes of the messages that were sent so far. */
-    long sentBytes() {
+    public long sentBytes() {
         return sentBytes;
     }
 
     /** Messages that were sent so far. */
-    long sent() {
+    public long sent() {
         return sent;
     }
 
     /** How often a member's disk has made entries durable. */
-    long syncs() {
+    public long syncs() {
         long syncs = 0;
         for (final Role role : Role.values()) {
             syncs += sim.coverage.of(role, Event.SYNC_LOG);

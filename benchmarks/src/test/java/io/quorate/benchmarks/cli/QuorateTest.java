@@ -73,14 +73,7 @@ class QuorateTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"gate", "publish", "scenario",
-        "endure"})
-    void everyVerbOfTheSuiteExplainsItself(final String verb) {
-        everyVerbExplainsItself(verb);
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"quick", "run", "compare", "report", "node", "list", "sim", "history"})
+    @ValueSource(strings = {"quick", "run", "compare", "report", "node", "list", "sim", "scenario"})
     void everyVerbExplainsItself(final String verb) {
         assertEquals(0, run(verb + " --help"));
 
@@ -108,8 +101,6 @@ class QuorateTest {
         "compare wan wan --budget soon | 'soon' is not a duration, as it must be a whole number",
         "compare wan wan --ab-forks 1  | compare needs 2 or more forks",
         "compare wan nodes=2           | nodes=2 has no majority once a member is down: use 3 ",
-        "gate                          | gate needs --exact",
-        "publish no-such-run           | no-such-run is not a run folder: it has no run.json; na",
         "run Failover --config wam     | wam is not a preset, a .toml or .properties file, or a",
         "node no-such.properties       | no-such.properties does not exist; check the path",
         "quick --fast                  | Unknown option: '--fast'; see \"quorate quick --help\"",
@@ -118,13 +109,6 @@ class QuorateTest {
         "sim --seeds 1 --nodes 8       | --nodes must be 1 to 7, not 8",
         "sim --seed 1 --minutes 0      | --minutes must be 1 or more, not 0",
         "sim --seed x                  | Invalid value for option '--seed': 'x' is not a long; see",
-        "history                       | history needs --ops N and --out FILE to run, or --check ",
-        "history --ops 0 --out x       | --ops must be 1 or more, not 0",
-        "history --ops 1 --out x/y     | the directory of --out x/y does not exist; create it fir",
-        "history --check no-such-file  | no-such-file does not exist; name a file of JSON lines",
-        "endure --minutes 0            | --minutes must be 1 or more, not 0",
-        "endure --storage memory       | --storage must be chronicle or mapped, not 'memory'",
-        "endure --directory .          | --directory . is not empty; name an empty or new direc",
         "No.*Thing                     | no benchmark's name matches No.*Thing; did you mean",
         "comprae a b                   | comprae is not a verb or a benchmark; did you mean compa",
         "FailovrTime                   | FailovrTime is not a verb or a benchmark; did you mean F",

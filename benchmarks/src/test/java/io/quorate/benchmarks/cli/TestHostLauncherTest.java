@@ -101,7 +101,7 @@ class TestHostLauncherTest {
     @Tag("ci")
     @EnabledOnOs(value = OS.LINUX, disabledReason = "needs Linux, for test hosts")
     void hostsThatWereAskedForAndCannotBeMadeAreRefusedWithTheReason() throws Exception {
-        assertEquals(2, quorate("gate --deployed --links hosts", "echo not permitted; exit 1"));
+        assertEquals(2, quorate(SHORT_RUN + " links=hosts", "echo not permitted; exit 1"));
         assertTrue(output.startsWith("quorate: cannot create test hosts on this machine"
                 + " (not permitted); "),
                 output);

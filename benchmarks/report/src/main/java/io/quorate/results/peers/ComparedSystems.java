@@ -76,7 +76,7 @@ public record ComparedSystems(RecordedRun run, List<Map<String, String>> failed,
     }
 
     /** Formats a system's figure divided by Quorate's; a dash if either is missing. */
-    static String relative(final Optional<Figure> figure, final Optional<Figure> ours) {
+    public static String relative(final Optional<Figure> figure, final Optional<Figure> ours) {
         return figure.equals(ours) && ours.isPresent() ? "1"
                 : figure.flatMap(theirs -> ours.map(theirs::over)).map(FigureFormat::of)
                         .orElse("-");

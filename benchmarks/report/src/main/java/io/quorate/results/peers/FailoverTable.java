@@ -118,7 +118,7 @@ public record FailoverTable(ComparedSystems systems) {
     }
 
     /** Returns a cell's median in nanoseconds; empty if it is only known to be long. */
-    Optional<Figure> median(final String peer, final String fault) {
+    public Optional<Figure> median(final String peer, final String fault) {
         return times(peer, fault).filter(this::hasMedians).flatMap(times -> Figure.of(times, 0.5));
     }
 

@@ -122,7 +122,7 @@ public record WorkloadTables(ComparedSystems systems) {
     }
 
     /** Returns the rate that a system sustains; empty if it has failed. */
-    Optional<Figure> sustained(final String peer, final Workload workload) {
+    public Optional<Figure> sustained(final String peer, final Workload workload) {
         return closedLoop(peer, workload).flatMap(closed -> systems.run().series().stream()
                 .filter(series -> series.params().equals(closed.params())
                         && series.metric().equals(BenchmarkMetric.sustainedRate()))

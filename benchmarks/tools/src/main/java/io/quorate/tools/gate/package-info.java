@@ -1,0 +1,2 @@
+/** Counts what a commit costs, and compares the counts with a baseline. */
+package io.quorate.tools.gate;

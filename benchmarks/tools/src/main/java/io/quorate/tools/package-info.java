@@ -1,0 +1,2 @@
+/** The verbs for Quorate's authors. Nothing that users run depends on them. */
+package io.quorate.tools;
