@@ -108,9 +108,16 @@ public final class TextTable {
         return "\\begin{tabular}{"
                 + rightAligned.stream().map(right -> right ? "r" : "l")
                         .collect(Collectors.joining())
-                + "}\n  \\toprule\n" + line.apply(headings) + "  \\midrule\n"
+                + "}\n  \\toprule\n" + headings.stream().map(TextTable::latexHeading)
+                        .collect(Collectors.joining(" & ", "  ", " \\\\\n  \\midrule\n"))
                 + rows.stream().map(line).collect(Collectors.joining())
                 + "  \\bottomrule\n\\end{tabular}\n";
+    }
+
+    /** Gives each part of a heading its own line, as a heading is wider than the figures. */
+    private static String latexHeading(final String heading) {
+        final String text = escapeLatex(heading);
+        return text.contains(", ") ? "\\shortstack[r]{" + text.replace(", ", "\\\\ ") + "}" : text;
     }
 
     /** Escapes a text so that LaTeX prints it as it is. */

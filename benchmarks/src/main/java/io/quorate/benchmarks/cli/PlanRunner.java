@@ -2,27 +2,22 @@ package io.quorate.benchmarks.cli;
 
 import io.quorate.benchmarks.ForkSeed;
 import io.quorate.benchmarks.cli.MeasurementPlan.Turn;
-import io.quorate.benchmarks.process.SshHosts;
 import io.quorate.results.AtomicFileWriter;
 import io.quorate.results.ResultsException;
-import io.quorate.results.host.Environment;
 import io.quorate.results.run.ForkLedger;
 import io.quorate.results.run.InterruptedRun;
 import io.quorate.results.run.JmhJson;
 import io.quorate.results.run.PendingFork;
 import io.quorate.results.run.RecordedRun;
 import io.quorate.results.run.RunFolder;
-import io.quorate.results.run.RunInfo;
 import io.quorate.results.run.RunJournal;
 import io.quorate.results.view.Figures;
 import io.quorate.server.cli.BadInputException;
 import java.io.Closeable;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -31,6 +26,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.agrona.CloseHelper;
 import org.openjdk.jmh.infra.BenchmarkParams;
 import org.openjdk.jmh.results.BenchmarkResult;
@@ -56,6 +52,7 @@ public final class PlanRunner implements AutoCloseable {
     private double plannedSeconds;                       // of the forks that this runner has run
     private double usedSeconds;
     private Closeable lock;                              // null until the machine is taken
+    private List<ForkLedger.Fork> earlierForks = List.of();      // whose numbers are taken
 
     private PlanRunner(final MeasurementPlan plan) {
         this.plan = plan;
@@ -83,61 +80,24 @@ public final class PlanRunner implements AutoCloseable {
         }
     }
 
-    /**
-     * Opens the run of a plan's file, which has one side. It resumes {@code earlier} if that was
-     * interrupted and has the same cells. Else the new run takes over the forks that it wants.
-     *
-     * @param earlier see {@link #earlierRun}
-     */
+    /** Opens the run of a plan's file, which has one side: the newest earlier one, or a new one. */
     static PlanRunner open(final MeasurementPlan plan, final String text,
-            final Optional<InterruptedRun> earlier) {
-        final MeasurementPlan.Side side = plan.sides().getFirst();
-        final boolean isSame = earlier.filter(run -> !run.isFinished()
-                && RunInfo.read(run.path()).commandLine().equals(plan.commandLine())
-                && RunInfo.read(run.path()).git().equals(side.starter().git())
-                && RunJournal.read(run.path()).cases().equals(side.caseIds())
-                && wantedForks(side, run.path()).equals(ForkLedger.read(run.path()).forks()))
-                .isPresent();
-        final PlanRunner runner = open(plan, isSame);
+            final PlanHistory earlier) {
+        final boolean isResumed = earlier.canResume(plan.commandLine());
+        final PlanRunner runner = open(plan, isResumed);
         try {
             final Path folder = runner.folders().getFirst();
             AtomicFileWriter.replace(folder.resolve(RunFolder.PLAN), text);
-            side.view().write(folder);
-            earlier.filter(_ -> !isSame).map(InterruptedRun::path).ifPresent(run -> {
-                new ForkProcesses(run).kill();
-                ForkLedger.takeOver(run, wantedForks(side, run), folder);
-                final RunJournal before = RunJournal.read(run);
-                final RunJournal now = RunJournal.read(folder);
-                new RunJournal(now.cases(), now.code(), now.notes(), before.failures().stream()
-                        .filter(fork -> now.cases().contains(fork.of())).toList(),
-                        before.codeOfCases()).write(folder);
-            });
+            earlier.side().view().write(folder);
+            runner.earlierForks = earlier.forks();
+            if (!isResumed) {
+                earlier.handOver(folder);
+            }
             return runner;
         } catch (final RuntimeException e) {
             runner.close();
             throw e;
         }
-    }
-
-    /** Finds the run of this name, machine and code that has most of the forks; else the newest. */
-    static Optional<InterruptedRun> earlierRun(final MeasurementPlan.Side side) {
-        final Environment here = Environment.capture(RunRecorder.results());
-        return InterruptedRun.named(RunRecorder.results(), side.name()).filter(run -> {
-            final Environment there = Environment.read(run.path());
-            return Files.exists(run.path().resolve(RunFolder.PLAN)) && hasSameCode(side, run.path())
-                    && !ForkLedger.read(run.path()).forks().isEmpty()
-                    && there.fact("host", "name").equals(here.fact("host", "name"))
-                    && there.processorDifferences(here).isEmpty()
-                    && Environment.hostDifferences(there.hosts(), SshHosts.givenFacts()).isEmpty();
-        }).max(Comparator.comparingInt(run -> wantedForks(side, run.path()).size()));
-    }
-
-    /** Returns the forks of a run that count for these cases, in the order in which they ran. */
-    static List<ForkLedger.Fork> wantedForks(final MeasurementPlan.Side side, final Path run) {
-        final List<ForkLedger.Fork> forks = ForkLedger.read(run).forks();
-        return side.cases().stream()
-                .flatMap(each -> forks.stream().filter(each::isMeasuredBy).limit(each.forks()))
-                .sorted(Comparator.comparingInt(ForkLedger.Fork::number)).toList();
     }
 
     private void begin(final MeasurementPlan.Side side) {
@@ -170,7 +130,7 @@ public final class PlanRunner implements AutoCloseable {
     }
 
     /** Returns whether new forks would run the code with which that run began. */
-    private static boolean hasSameCode(final MeasurementPlan.Side side, final Path run) {
+    static boolean hasSameCode(final MeasurementPlan.Side side, final Path run) {
         final RunJournal journal = RunJournal.read(run);
         return CodeChecksum.of(side.starter().code()).equals(journal.code()) && side.cases()
                 .stream().filter(each -> journal.codeOfCases().containsKey(each.id()))
@@ -285,7 +245,8 @@ public final class PlanRunner implements AutoCloseable {
         requireSameCode(plan.sides().get(turn.side()), folder.path());
         final long startNs = System.nanoTime();
         final List<String> flags = new ArrayList<>(folder.jvmArgs());
-        final int number = ForkLedger.read(folder.path()).forks().stream()
+        final int number = Stream.concat(earlierForks.stream(),
+                ForkLedger.read(folder.path()).forks().stream())
                 .mapToInt(fork -> fork.number() + 1).reduce(turn.number(), Math::max);
         flags.add("-D" + ForkSeed.PROPERTY + "=" + number);
         final Path file = folder.jmhFile(number);
@@ -311,7 +272,8 @@ public final class PlanRunner implements AutoCloseable {
             }
             ForkLedger.add(folder.path(), new ForkLedger.Fork(turn.of().benchmark().getUsername(),
                     turn.of().params(), turn.of().method(), number,
-                    ForkLedger.sitting(folder.path()), beganMs, System.currentTimeMillis()));
+                    ForkLedger.sitting(folder.path(), earlierForks), beganMs,
+                    System.currentTimeMillis()));
             pending.keep();
             measured.forEach(result -> results
                     .computeIfAbsent(result.getParams(), params -> new ArrayList<>())

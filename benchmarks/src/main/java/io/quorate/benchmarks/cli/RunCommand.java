@@ -12,7 +12,6 @@ import io.quorate.results.compare.Floors;
 import io.quorate.results.compare.NetworkSetup;
 import io.quorate.results.compare.RunNotes;
 import io.quorate.results.page.HtmlReport;
-import io.quorate.results.run.InterruptedRun;
 import io.quorate.results.run.RecordedRun;
 import io.quorate.results.run.RunFolder;
 import io.quorate.results.view.Figures;
@@ -31,7 +30,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -153,10 +151,8 @@ final class RunCommand extends Verb {
         final MeasurementPlan.Side side =
                 new MeasurementPlan.Side(plan.name(), CellTable.titled(cases), starter,
                         plan.view());
-        final Optional<InterruptedRun> earlier = plan.text().isEmpty() || isFresh
-                ? Optional.empty() : PlanRunner.earlierRun(side);
-        final CellTable cells = new CellTable(cases, resolver.impossible(), earlier
-                .map(run -> PlanRunner.wantedForks(side, run.path())).orElse(List.of()));
+        final PlanHistory earlier = PlanHistory.of(side, plan.text().isEmpty() || isFresh);
+        final CellTable cells = new CellTable(cases, resolver.impossible(), earlier.wanted());
         out().print(isDryRun ? cells.all() : "");
         resolver.notes().forEach(note -> NarrowText.note(out(), note));
         cells.impossible().forEach(resolver::note);
@@ -170,7 +166,7 @@ final class RunCommand extends Verb {
 
     /** A cell that fails ends the run, unless it is one of a plan's file. */
     private int measure(final Plan plan, final MeasurementPlan forks,
-            final Optional<InterruptedRun> earlier) throws IOException {
+            final PlanHistory earlier) throws IOException {
         final List<BenchmarkCase> failed = new ArrayList<>();
         try (PlanRunner runner = plan.text().isEmpty() ? PlanRunner.open(forks, isResumed)
                 : PlanRunner.open(forks, plan.text(), earlier)) {

@@ -22,7 +22,8 @@ public final class Main {
 
     /** Returns a command line that can run one command. */
     public static Quorate commandLine(final PrintWriter out, final PrintWriter err) {
-        return new Quorate(out, err, new GateCommand(), new PublishCommand(), new EndureCommand(),
+        return new Quorate(out, err, new GateCommand(Main.class), new PublishCommand(),
+                new EndureCommand(),
                 new ClientHistoryCommand());
     }
 }

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.stream.Collectors;
@@ -51,14 +52,14 @@ public record ForkLedger(List<Fork> forks) {
                 .filter(other -> other.number != fork.number), Stream.of(fork)).toList()));
     }
 
-    /** Returns the sitting of a run's own forks, which follows those that it has taken over. */
-    public static int sitting(final Path run) {
+    /** Returns the sitting of a run's own forks, which follows those of earlier runs. */
+    public static int sitting(final Path run, final List<Fork> earlier) {
         final long startedMs = Instant.parse(RunInfo.read(run).startedUtc()).toEpochMilli();
-        return 1 + read(run).forks.stream().filter(fork -> fork.beganMs < startedMs)
+        return 1 + earlier.stream().filter(fork -> fork.beganMs < startedMs)
                 .mapToInt(Fork::sitting).max().orElse(0);
     }
 
-    /** Copies what these forks have written from one run into another, which has no forks yet. */
+    /** Copies what these forks have written from one run into another. */
     public static void takeOver(final Path from, final List<Fork> forks, final Path to) {
         try {
             for (final Fork fork : forks) {
@@ -77,7 +78,8 @@ public record ForkLedger(List<Fork> forks) {
             throw new ResultsException("cannot copy the forks of " + from + " to " + to + ": "
                     + Json.reason(e), e);
         }
-        Json.write(to.resolve(FILE), new ForkLedger(forks));
+        Json.write(to.resolve(FILE), new ForkLedger(Stream.concat(read(to).forks.stream(),
+                forks.stream()).sorted(Comparator.comparingInt(Fork::number)).toList()));
     }
 
     /** Returns the sittings in which a series was measured, such as {@code 1+2}. */

@@ -34,6 +34,7 @@ public record RecordedRun(Path path, RunInfo info, Environment environment, List
 
     private static final int NAME_MAX = 1000;
     private static final int BUSY_PERCENT = 30;
+    private static final int STOLEN_PERCENT = 5;
 
     /**
      * Reads a run.
@@ -95,7 +96,16 @@ public record RecordedRun(Path path, RunInfo info, Environment environment, List
     public List<String> caveats() {
         return Stream.of(Stream.of("the run is INCOMPLETE, so cells may lack forks or be missing")
                 .filter(_ -> !isFinished()), ForkLedger.read(path).notes().stream(),
-                coldForks().stream()).flatMap(each -> each).toList();
+                coldForks().stream(), stolenTime().stream()).flatMap(each -> each).toList();
+    }
+
+    private Optional<String> stolenTime() {
+        final double percent = IterationNoise.read(path.resolve(IterationNoise.FILE)).stream()
+                .filter(IterationNoise::isMeasured)
+                .mapToDouble(row -> row.disturbance().host().getOrDefault("steal_percent", 0.0))
+                .average().orElse(0);
+        return percent < STOLEN_PERCENT ? Optional.empty() : Optional.of("other virtual machines"
+                + " took " + Math.round(percent) + " % of the processors' time");
     }
 
     /** Says in how many forks of a rate the JIT compiler was at work for half of the time. */

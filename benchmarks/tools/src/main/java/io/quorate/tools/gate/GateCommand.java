@@ -8,7 +8,6 @@ import io.quorate.results.TextTable;
 import io.quorate.server.cli.BadInputException;
 import io.quorate.server.cli.ExitCode;
 import io.quorate.server.cli.Verb;
-import io.quorate.tools.Main;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -48,6 +47,8 @@ import picocli.CommandLine.Option;
 public final class GateCommand extends Verb {
     private static final int REGRESSED = 1;
 
+    private final Class<?> main;
+
     @Option(names = "--exact", description = "Compares exact counts.")
     private boolean isExact;
 
@@ -68,6 +69,11 @@ public final class GateCommand extends Verb {
             description = "Another file of counts to compare with.")
     private Path baseline;
 
+    /** Takes the main class, which it runs again on a test host. */
+    public GateCommand(final Class<?> main) {
+        this.main = main;
+    }
+
     @Override
     public Integer call() {
         if (links != null && !isDeployed) {
@@ -87,7 +93,7 @@ public final class GateCommand extends Verb {
     private int deployed() {
         final Links chosen = links();
         if (chosen == Links.HOSTS && !TestHosts.isOnClient()) {
-            return TestHostLauncher.run(DeployedCostMeter.MEMBERS, Main.class, typed());
+            return TestHostLauncher.run(DeployedCostMeter.MEMBERS, main, typed());
         }
         if (isUpdate && chosen != Links.HOSTS && baseline == null) {
             throw new BadInputException("the project's limits are for test hosts; update them with"
