@@ -1,7 +1,9 @@
 package io.quorate.client;
 
 import io.quorate.internal.calls.CallKind;
+import io.quorate.node.Breaker;
 import io.quorate.node.Outcome;
+import io.quorate.node.Overload;
 import io.quorate.node.Reply;
 import io.quorate.wire.ClientReply;
 import java.util.Deque;
@@ -14,7 +16,11 @@ import org.agrona.concurrent.UnsafeBuffer;
  * pool is reused after {@link #release}.
  */
 final class Call {
+    /** The index in a refusal for overload that this client has made itself. */
+    static final long OF_CLIENT = -1;
+
     private static final ClientReply NO_REPLY = ClientReply.allocated();
+    private static final ClientReply OWN_OVERLOAD = ownOverload();
 
     /**
      * Whether the command may have been executed. An attempt that was not refused may be executed
@@ -209,6 +215,21 @@ final class Call {
         } else {
             done(isNotExecuted() ? ifNotExecuted : Outcome.INDETERMINATE);
         }
+    }
+
+    /** Ends a call that this client will not send again, as the cluster cannot keep up. */
+    void giveUpAsOverloaded() {
+        if (overload == null) {
+            overload = OWN_OVERLOAD;
+        }
+        giveUp(Outcome.OVERLOADED);
+    }
+
+    private static ClientReply ownOverload() {
+        final UnsafeBuffer body = new UnsafeBuffer(new byte[Overload.LENGTH]);
+        Overload.write(body, Breaker.BACKLOG, 0, 0, 0);
+        return new ClientReply().fill(Outcome.OVERLOADED.code(), 0, 0, OF_CLIENT, body, 0,
+                Overload.LENGTH);
     }
 
     /** Returns the call to its pool, if it has one. */

@@ -22,16 +22,16 @@ record CallExceptionFactory(CallKind kind, Reply reply, MemberTable asked, int t
             case NOT_LEADER -> asked.hasAnyAnswered() ? new NoLeaderException(kind, asked)
                     : new NobodyAnsweredException(kind, asked);
             case INDETERMINATE -> new InDoubtException(kind, asked);
-            case OVERLOADED -> new OverloadedException(reply.overload(), where());
+            case OVERLOADED -> new OverloadedException(reply.overload(),
+                    reply.index() == Call.OF_CLIENT ? "this client has more calls than the cluster"
+                            + " can answer within callTimeout, or than fit into its memory"
+                            : String.valueOf(reply.overload()), where());
             case ANSWER_TOO_LONG ->
                 new ReplyTooLongException(reply.index(), reply.text(), where());
             case REFUSED -> refused();
             case UNSUPPORTED -> unsupported();
             case STOPPED -> new ClientException(Outcome.STOPPED,
                     "the client is closed, and the " + kind + " was not executed");
-            case BACK_PRESSURED -> new ClientException(Outcome.BACK_PRESSURED, "this client has too"
-                    + " many unanswered calls; wait for some of them to finish, then try the "
-                    + kind + " again; " + asked);
             default -> new ClientException(reply.outcome(), explanation() + where());
         };
     }

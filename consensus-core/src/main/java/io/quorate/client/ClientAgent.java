@@ -17,12 +17,13 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.AgentRunner;
 import org.agrona.concurrent.AgentTerminationException;
-import org.agrona.concurrent.ManyToOneConcurrentArrayQueue;
+import org.agrona.concurrent.ManyToOneConcurrentLinkedQueue;
 import org.agrona.concurrent.NanoClock;
 
 /**
@@ -32,14 +33,17 @@ import org.agrona.concurrent.NanoClock;
 final class ClientAgent implements Agent, ClientCalls {
     /** The longest wait in the kernel: timeouts are checked at least this often. */
     private static final long POLL_NS = 1_000_000;
-    private static final int QUEUE = 1 << 14;
+    /** What the unanswered calls of one client may take. Each counts with some overhead. */
+    private static final long BYTES_MAX = Runtime.getRuntime().maxMemory() / 8;
+    private static final int CALL_BYTES = 256;
+    private static final int TAKEN_MAX = 1 << 14;        // calls in one cycle
 
-    private final ManyToOneConcurrentArrayQueue<Call> submitted =
-            new ManyToOneConcurrentArrayQueue<>(QUEUE);
+    private final ManyToOneConcurrentLinkedQueue<Call> submitted =
+            new ManyToOneConcurrentLinkedQueue<>();
+    private final LongAdder heldBytes = new LongAdder();
     private final ArrayDeque<Call> offered = new ArrayDeque<>();
     private final Deque<Call> pool;              // free calls to offer; null without a listener
     private final ClusterConnection connection;
-    private final Consumer<Call> take;
     private final String name;
     private final Channel channel;
     private final long callNs;
@@ -67,7 +71,6 @@ final class ClientAgent implements Agent, ClientCalls {
         pool = listener == null ? null : poolOf(2 * settings.window(), listener);
         connection = new ClusterConnection(channel, settings, workedNs());
         members = connection.members;
-        take = connection::add;
         callNs = settings.callNs();
         pauseNs = settings.responseNs() / 4 * 3;
         idle = new WaitingIdleStrategy(channel, this::idleNs, Idle.BACKOFF.strategy());
@@ -145,8 +148,11 @@ final class ClientAgent implements Agent, ClientCalls {
 
     private void begin(final CallKind kind, final int level, final byte[] body,
             final Map<Integer, Reply> answers, final Consumer<Reply> onReply) {
+        final boolean hasRoom = kind == CallKind.URGENT || heldBytes.sum() < BYTES_MAX;
+        heldBytes.add(CALL_BYTES + body.length);
         final Call call = new Call(kind, level, body, clock.nanoTime() + callNs,
                 (ended, outcome, reply) -> {
+                    heldBytes.add(-CALL_BYTES - ended.length);
                     final byte[] bytes = new byte[reply.bodyLength()];
                     reply.buffer().getBytes(ClientReply.bodyOffset(), bytes);
                     onReply.accept(Reply.wrap(outcome, reply.index(), reply.leaderId(), bytes));
@@ -154,9 +160,16 @@ final class ClientAgent implements Agent, ClientCalls {
         call.answers = answers;
         if (isClosed) {
             call.giveUp(Outcome.STOPPED);
-        } else if (!submitted.offer(call)) {
-            call.giveUp(Outcome.BACK_PRESSURED);
-        } else if (isClosed) {
+        } else if (hasRoom) {
+            submit(call);
+        } else {
+            call.giveUpAsOverloaded();
+        }
+    }
+
+    private void submit(final Call call) {
+        submitted.offer(call);
+        if (isClosed) {
             refuseSubmitted();                   // the thread that would take it may have ended
         } else {
             waker.run();
@@ -241,7 +254,7 @@ final class ClientAgent implements Agent, ClientCalls {
             connection.resume(nowNs);
         }
         workedNs.setOpaque(nowNs);
-        final int taken = submitted.drain(take, submitted.capacity()) + offered.size();
+        final int taken = takeSubmitted() + offered.size();
         while (!offered.isEmpty()) {
             final Call call = offered.remove();
             call.deadlineNs = nowNs + callNs;
@@ -252,6 +265,17 @@ final class ClientAgent implements Agent, ClientCalls {
             Thread.interrupted();            // a handler's; only close() ends this thread
         }
         return done;
+    }
+
+    private int takeSubmitted() {
+        for (int taken = 0; taken < TAKEN_MAX; taken++) {
+            final Call call = submitted.poll();
+            if (call == null) {
+                return taken;
+            }
+            connection.add(call);
+        }
+        return TAKEN_MAX;
     }
 
     @Override
@@ -321,7 +345,12 @@ final class ClientAgent implements Agent, ClientCalls {
     }
 
     private synchronized void refuseSubmitted() {
-        submitted.drain(call -> call.giveUp(Outcome.STOPPED));
+        while (!submitted.isEmpty()) {               // poll() misses one that is being added
+            final Call call = submitted.poll();
+            if (call != null) {
+                call.giveUp(Outcome.STOPPED);
+            }
+        }
     }
 
     @Override

@@ -92,19 +92,22 @@ final class ClientSession {
     }
 
     /** Whether a command, or the request for a session, waits to be sent. */
-    boolean hasDue(final WaitingCommands waiting) {
+    boolean hasDue(final WaitingCalls waiting, final long nowNs) {
         if (id == 0) {
             return !awaitsReply && !waiting.isEmpty();
         }
         if (isProbing && window.size() > 0) {
             return !isEnded && !awaitsReply;
         }
-        return !isEnded
-                && (window.nextDue() != 0 || !waiting.isEmpty() && window.size() < unansweredMax);
+        return !isEnded && (window.nextDue() != 0 || takesNext(waiting, nowNs));
+    }
+
+    private boolean takesNext(final WaitingCalls waiting, final long nowNs) {
+        return window.size() < unansweredMax && waiting.hasDue(window.size(), nowNs);
     }
 
     /** Moves waiting commands into the window, and sends what is due; returns how much. */
-    int sendDue(final WaitingCommands waiting, final int target, final long nowNs) {
+    int sendDue(final WaitingCalls waiting, final int target, final long nowNs) {
         if (isEnded) {
             return 0;
         }
@@ -116,7 +119,7 @@ final class ClientSession {
         if (isProbing) {
             return awaitsReply ? 0 : send(ClientRequest.KEEP_ALIVE, target, nowNs);
         }
-        while (!waiting.isEmpty() && window.size() < unansweredMax) {
+        while (takesNext(waiting, nowNs)) {
             window.add(waiting.remove());
         }
         final int sent = commands.send(target, id, nowNs);

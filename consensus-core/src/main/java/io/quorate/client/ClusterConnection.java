@@ -37,7 +37,7 @@ final class ClusterConnection {
     private final SessionlessCalls sessionless;
     private final BroadcastQueries broadcasts;
     private final ClientEffort effort = new ClientEffort();
-    private final WaitingCommands waiting = new WaitingCommands();
+    private final WaitingCalls waiting;
     private final CommandWindow window;
     private final RetryDelay retryDelay;
     private final Channel.ReplyHandler onReply = this::onReply;
@@ -50,6 +50,7 @@ final class ClusterConnection {
     private long announcedTerm;
     private long nowNs;
     private long progressNs;             // the target's last, or when something began to wait
+    private long servedNs;               // when it last answered a call, or said that it is busy
     private long oldestSentNs;           // of the unanswered requests, as of the last cycle
     private long arrivingNs;             // of the target's incomplete reply, likewise
     private long targetRound = 1;        // the round in which the target was chosen
@@ -59,12 +60,14 @@ final class ClusterConnection {
         this.settings = settings;
         this.nowNs = nowNs;
         progressNs = nowNs;
+        servedNs = nowNs - settings.responseNs();
         retryDelay = new RetryDelay(settings.pauseNs(), nowNs);
         members = channel instanceof NetworkChannel network ? network.members
                 : new MemberTable(settings, channel, nowNs);
         target = members.all.get(0).id;
         members.onChosen(target);
         window = new CommandWindow(settings.window());
+        waiting = new WaitingCalls(settings.callNs());
         session = new ClientSession(requestOf(settings), channel, window,
                 new CommandSender(requestOf(settings), channel, window, effort));
         sessionless = new SessionlessCalls(requestOf(settings), channel, settings);
@@ -85,11 +88,11 @@ final class ClusterConnection {
             call.release();
         } else if (call.kind.code == ClientRequest.COMMAND) {
             newestUrgent = call.isUrgent() ? call : newestUrgent;
-            waiting.add(call);
+            waiting.add(call, window.size(), nowNs);
         } else if (call.answers != null) {
             broadcasts.add(call);
         } else {
-            sessionless.add(call);
+            sessionless.add(call, nowNs);
         }
     }
 
@@ -107,8 +110,10 @@ final class ClusterConnection {
             work += channel.poll(onReply);
             members.followChannel();
         } finally {
-            work += sessionless.expire(now);       // calls end in time even if the channel fails
-            waiting.expire(now);
+            // Calls end in time even if the channel fails.
+            final boolean isServed = now - servedNs < settings.responseNs();
+            work += sessionless.expire(isServed, now);
+            waiting.expire(window.size(), isServed, now);
             window.expire(now);
             work += broadcasts.isEmpty() ? 0 : broadcasts.doWork(target);
         }
@@ -149,7 +154,10 @@ final class ClusterConnection {
             return;
         }
         if (correlation == LeaderNotice.BUSY) {
-            progressNs = reply.leaderId() == target ? nowNs : progressNs;
+            if (reply.leaderId() == target) {
+                progressNs = nowNs;
+                servedNs = nowNs;
+            }
             sessionless.onRunning(reply.index(), nowNs + settings.responseNs());
             return;
         }
@@ -193,6 +201,9 @@ final class ClusterConnection {
         }
         noteProgress(call.sentNs);
         members.onAlive(target);
+        if (outcome == Outcome.ANSWERED && call.kind == CallKind.READ) {
+            servedNs = nowNs;
+        }
         isAtFollower = outcome == Outcome.ANSWERED && reply.leaderId() != target;
         if (call.kind == CallKind.LEADER) {
             channel.learnMembers(target);        // the next request may cost it its leadership
@@ -263,6 +274,8 @@ final class ClusterConnection {
         noteProgress(call.sentNs);
         if (outcome == Outcome.COMMITTED || outcome == Outcome.ANSWER_TOO_LONG) {
             retryDelay.reset();
+            servedNs = nowNs;
+            waiting.pace.onAnswer();
             window.batchLimit.onAcknowledged(CommandRun.lengthOf(call.length));
             call.done(outcome, reply);
             window.removeAnswered();
@@ -292,6 +305,7 @@ final class ClusterConnection {
         } else {
             if (outcome == Outcome.OVERLOADED) {
                 call.overloaded(reply);
+                waiting.pace.onPressure(nowNs);
             }
             window.refused(seq, outcome == Outcome.OUT_OF_SEQUENCE);
             retryAfter(outcome, reply);
@@ -435,7 +449,7 @@ final class ClusterConnection {
 
     /** Sends what is due. If the target does not connect soon, another member gets the calls. */
     private int sendOrMoveOn() {
-        final boolean hasDue = sessionless.hasDue() || session.hasDue(waiting);
+        final boolean hasDue = sessionless.hasDue(nowNs) || session.hasDue(waiting, nowNs);
         final boolean isOpen = !hasDue || members.connect(target);
         final int sent = isOpen ? sendDue() : 0;
         isBlocked = hasDue && sent == 0;

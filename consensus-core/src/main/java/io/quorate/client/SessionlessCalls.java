@@ -43,7 +43,7 @@ final class SessionlessCalls {
     private final boolean retriesOverload;
     private final int readsMax;
     private final long responseNs;
-    private final Deque<Call> dueReads = new ArrayDeque<>();     // the application's own
+    private final WaitingCalls dueReads;                         // the application's own
     private final Deque<Call> due = new ArrayDeque<>();          // all other calls
     private final Long2ObjectHashMap<Call> unanswered = new Long2ObjectHashMap<>();
     private final Long2ObjectHashMap<Call> earlier = new Long2ObjectHashMap<>();  // of reads
@@ -59,6 +59,7 @@ final class SessionlessCalls {
         retriesOverload = settings.retriesOverload();
         readsMax = Math.max(READS_MAX, settings.window());
         responseNs = settings.responseNs();
+        dueReads = new WaitingCalls(settings.callNs());
         this.request = request;
         this.channel = channel;
     }
@@ -68,8 +69,12 @@ final class SessionlessCalls {
     }
 
     /** Queues a call; {@link #sendDue} sends it. */
-    void add(final Call call) {
-        (call.kind == CallKind.READ ? dueReads : due).add(call);
+    void add(final Call call, final long nowNs) {
+        if (call.kind == CallKind.READ) {
+            dueReads.add(call, reads, nowNs);
+        } else {
+            due.add(call);
+        }
     }
 
     /** Returns the call that waits for that reply; null if none does any more. */
@@ -83,12 +88,13 @@ final class SessionlessCalls {
     }
 
     /** Whether a call waits to be sent, and may be. */
-    boolean hasDue() {
-        return !due.isEmpty() || isReadDue();
+    boolean hasDue(final long nowNs) {
+        return !due.isEmpty() || isReadDue(nowNs);
     }
 
-    private boolean isReadDue() {
-        return !dueReads.isEmpty() && reads < readsMax && reads * replyBytes < REPLY_BYTES_MAX;
+    private boolean isReadDue(final long nowNs) {
+        return reads < readsMax && reads * replyBytes < REPLY_BYTES_MAX
+                && dueReads.hasDue(reads, nowNs);
     }
 
     /** Whether all unanswered calls are reads, which any member can answer. */
@@ -103,16 +109,16 @@ final class SessionlessCalls {
      */
     int sendDue(final int target, final long nowNs) {
         int sent = 0;
-        for (; hasDue(); sent++) {
-            final Deque<Call> queue = due.isEmpty() || isReadsTurn && isReadDue() ? dueReads : due;
-            final Call call = queue.peek();
+        for (; hasDue(nowNs); sent++) {
+            final boolean isRead = due.isEmpty() || isReadsTurn && isReadDue(nowNs);
+            final Call call = isRead ? dueReads.peek() : due.element();
             request.kind(call.kind.code, call.level).correlation(number + 1).session(0).seq(0, 0)
                     .body(call.body, 0, call.length);
             if (!channel.send(target, request, call.body, 0, call.length)) {
                 break;
             }
             call.sent(nowNs);
-            unanswered.put(++number, queue.remove());
+            unanswered.put(++number, isRead ? dueReads.remove() : due.remove());
             reads += call.kind == CallKind.READ ? 1 : 0;
             isReadsTurn = !isReadsTurn;
         }
@@ -125,6 +131,7 @@ final class SessionlessCalls {
         reads -= call.kind == CallKind.READ ? 1 : 0;
         if (call.kind == CallKind.READ && outcome == Outcome.ANSWERED) {     // refusals are short
             replyBytes = Math.max(reply.bodyLength(), replyBytes - replyBytes / DECAY);
+            dueReads.pace.onAnswer();
         }
         if (call.isDone) {
             return true;
@@ -184,7 +191,11 @@ final class SessionlessCalls {
         if (call.kind.isRepeatable) {
             call.forgetAttempts();
         }
-        add(call);
+        if (call.kind == CallKind.READ) {
+            dueReads.addAgain(call);
+        } else {
+            due.add(call);
+        }
     }
 
     /**
@@ -228,11 +239,12 @@ final class SessionlessCalls {
     }
 
     /** Fails the calls whose deadline has passed; returns how many. */
-    int expire(final long nowNs) {
-        if (size() == 0 && earlier.isEmpty()) {
+    int expire(final boolean isServed, final long nowNs) {
+        final int before = size();
+        dueReads.expire(reads, isServed, nowNs);
+        if (before == 0 && earlier.isEmpty()) {
             return 0;
         }
-        final int before = size();
         if (!earlier.isEmpty() || !runningUntilNs.isEmpty()) {
             expireAttempts(nowNs);
         }
@@ -241,7 +253,6 @@ final class SessionlessCalls {
             reads -= isOver && call.kind == CallKind.READ ? 1 : 0;
             return isOver;
         });
-        dueReads.removeIf(call -> hasExpired(call, nowNs));
         due.removeIf(call -> hasExpired(call, nowNs));
         return before - size();
     }
@@ -272,13 +283,12 @@ final class SessionlessCalls {
     void close() {
         final List<Call> all = new ArrayList<>(due);
         all.addAll(unanswered.values());
-        all.addAll(dueReads);
         all.addAll(runningUntilNs.keySet());
         all.removeIf(call -> call.isDone);
         runningUntilNs.clear();
         earlier.clear();
         due.clear();
-        dueReads.clear();
+        dueReads.giveUp(Outcome.STOPPED);
         unanswered.clear();
         all.forEach(call -> call.giveUp(Outcome.STOPPED));
     }
