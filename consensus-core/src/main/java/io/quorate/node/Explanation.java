@@ -36,7 +36,9 @@ public record Explanation(String node, ClusterHealth cluster, List<Finding> find
         /** A member has a clone, or listens where nobody looks for it. */
         ADDRESSES,
         /** Entries or snapshots were found damaged, on the node's disk or as they arrived. */
-        DAMAGE;
+        DAMAGE,
+        /** Members have executed the log differently. */
+        DIVERGENCE;
 
         String label() {
             return name().toLowerCase(Locale.ROOT);
@@ -79,7 +81,9 @@ public record Explanation(String node, ClusterHealth cluster, List<Finding> find
     public String toString() {
         final StringBuilder lines = new StringBuilder();
         line(lines, "node", node);
-        line(lines, "cluster", cluster + ", " + cluster.sentence());
+        line(lines, "cluster", cluster + ", " + (findings.stream()
+                .anyMatch(finding -> finding.subject() == Subject.DIVERGENCE)
+                        ? "the members disagree" : cluster.sentence()));
         for (final Finding finding : findings) {
             line(lines, finding.subject().label(), finding.sentence());
             for (final Detail detail : finding.details()) {

@@ -9,7 +9,9 @@ public enum Health {
     /** Committed entries have waited too long to be applied. */
     SLOW_APPLY("its state machine is slow"),
     /** Its duty cycle was late, repeatedly. */
-    SLOW_LOOP("its duty cycle is late");
+    SLOW_LOOP("its duty cycle is late"),
+    /** It has executed the log differently from the majority. */
+    DIVERGED("its state differs from that of the majority");
 
     private final String sentence;
 

@@ -13,9 +13,11 @@ package io.quorate.node;
  *                   {@code delayNs}
  * @param standAfter election timeouts without a leader after which an unhealthy node starts an
  *                   election all the same; at least 1
+ * @param stopsIfDiverged whether a node stops answering and leading once it has executed the log
+ *                   differently from the majority
  */
 public record HealthLimits(long diskNs, long applyNs, long loopNs, long delayNs, long quietNs,
-        int standAfter) {
+        int standAfter, boolean stopsIfDiverged) {
     private static final int STAND_AFTER = 3;
     private static final int QUIET_TIMEOUTS = 10;
 
@@ -34,7 +36,13 @@ public record HealthLimits(long diskNs, long applyNs, long loopNs, long delayNs,
         }
     }
 
-    /** Limits that turn all checks off: every node is healthy. */
+    /** Creates limits for a node that stops if it has diverged. */
+    public HealthLimits(final long diskNs, final long applyNs, final long loopNs,
+            final long delayNs, final long quietNs, final int standAfter) {
+        this(diskNs, applyNs, loopNs, delayNs, quietNs, standAfter, true);
+    }
+
+    /** Limits by which no node is too slow. */
     public static HealthLimits off() {
         return new HealthLimits(0, 0, 0, 0, 1, 1);
     }

@@ -38,7 +38,7 @@ public enum NodeCounter {
     /** Reads that are not yet answered. */
     READS_WAITING("reads waiting"),
     /** The ordinal of its {@link Health}. */
-    HEALTH("health: 0 healthy, 1 slow disk, 2 slow apply, 3 slow loop"),
+    HEALTH("health: 0 healthy, 1 slow disk, 2 slow apply, 3 slow loop, 4 diverged"),
     /** How often it began, as a leader, to transfer leadership for its health. */
     HAND_OVERS("health: handed over"),
     /** How long the oldest entry or the disk probe has waited for its disk, in microseconds. */
@@ -189,7 +189,11 @@ public enum NodeCounter {
     /** Repairs of its damaged log or snapshot that it has completed. */
     REPAIRS("damage: repairs"),
     /** 1 while it is getting back what a repair has cut off. */
-    REPAIRING("damage: repairing");
+    REPAIRING("damage: repairing"),
+    /** The end of the newest interval of the log that another member has executed alike. */
+    COMPARED_INDEX("comparedIndex"),
+    /** Whether its replies differ from another voter's or the majority's, and what it does then. */
+    DIVERGENCE("divergence: 0 none, 1 undecided, 2 alerts, 3 stopped");
 
     private final String label;
 

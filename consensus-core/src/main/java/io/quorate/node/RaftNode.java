@@ -222,6 +222,7 @@ public final class RaftNode implements AutoCloseable {
         return Optional.ofNullable(!isRunning() ? "the member has stopped"
                 : ageNs > electionNs ? "the member's loop has not run for "
                         + TimeUnit.NANOSECONDS.toMillis(ageNs) + " ms"
+                : counters.get(NodeCounter.DIVERGENCE) == 3 ? Health.DIVERGED.toString()
                 : leaderId() == 0 ? "no leader is known"
                 : counters.get(NodeCounter.REPAIRING) == 1 ? "the member is repairing its log"
                 : agent.cycle().hasCaughtUp() ? null

@@ -33,8 +33,8 @@ public abstract class ForwardingStateMachine implements StateMachine {
      * assumed if a subclass overrides it. The leader cannot check typed commands then.
      * Return false if you only watch the commands.
      *
-     * <p>While this returns true, the member logs a warning when it starts, and a typed command
-     * that cannot be decoded stops all members. A typed client makes up for that as far as it can.
+     * <p>While this returns true, a typed command that cannot be decoded stops all
+     * members. A typed client makes up for that as far as it can.
      * It asks one member before each command whose types differ from those of some member, or are
      * not supported by the codec for records. That member is usually the leader. It can also be a
      * follower, whose program may give a different answer.

@@ -15,6 +15,9 @@ import java.util.Map;
  * Writes and reads a tree as CBOR (RFC 8949), with definite lengths. A tree is null, a Boolean,
  * Long, Double, String, byte[] or {@link Simple}, or a List or Map of trees. The only tag is that
  * of self-described CBOR, which may stand in front of the whole tree.
+ *
+ * <p>A list or map whose count takes eight bytes comes from a sorted set or map. A reader that does
+ * not know this mark reads the same tree without it, which a tag would not allow.
  */
 final class Cbor {
     /** How deep lists and maps may be nested: no input overflows the stack of a member. */
@@ -28,6 +31,7 @@ final class Cbor {
     private static final int MAP = 5;
     private static final int SIMPLE = 7;
     private static final int ONE_BYTE = 24;              // 25 to 27: two, four and eight follow
+    private static final int EIGHT_BYTES = ONE_BYTE + 3;
     private static final int FALSE = 0xf4;
     private static final int TRUE = 0xf5;
     private static final int NULL = 0xf6;
@@ -37,6 +41,16 @@ final class Cbor {
     /** A simple value of CBOR that has no counterpart in Java: 0 to 19, or "undefined". */
     record Simple(int value) {
         static final Simple UNDEFINED = new Simple(23);
+    }
+
+    /** A list with that mark. */
+    @SuppressWarnings("serial")
+    static final class SortedList extends ArrayList<Object> {
+    }
+
+    /** A map with that mark. */
+    @SuppressWarnings("serial")
+    static final class SortedKeys extends LinkedHashMap<Object, Object> {
     }
 
     private Cbor() {
@@ -61,11 +75,11 @@ final class Cbor {
                 bigEndian(Double.doubleToLongBits(number), Double.BYTES, out);
             }
             case List<?> list -> {
-                head(LIST, list.size(), out);
+                count(LIST, list.size(), list instanceof SortedList, out);
                 list.forEach(element -> write(element, out));
             }
             case Map<?, ?> map -> {
-                head(MAP, map.size(), out);
+                count(MAP, map.size(), map instanceof SortedKeys, out);
                 map.forEach((key, value) -> {
                     write(key, out);
                     write(value, out);
@@ -80,6 +94,16 @@ final class Cbor {
             final ByteArrayOutputStream out) {
         head(major, bytes.length, out);
         out.writeBytes(bytes);
+    }
+
+    private static void count(final int major, final int count, final boolean isSorted,
+            final ByteArrayOutputStream out) {
+        if (isSorted) {
+            out.write(major << 5 | EIGHT_BYTES);
+            bigEndian(count, Long.BYTES, out);
+        } else {
+            head(major, count, out);
+        }
     }
 
     private static void head(final int major, final long number, final ByteArrayOutputStream out) {
@@ -131,8 +155,8 @@ final class Cbor {
                 case NEGATIVE -> ~number(head, in);
                 case BYTES -> bytes(head, in);
                 case TEXT -> new String(bytes(head, in), UTF_8);
-                case LIST -> list(count(head, in), in, depth + 1);
-                case MAP -> map(count(head, in), in, depth + 1);
+                case LIST -> list(head, in, depth + 1);
+                case MAP -> map(head, in, depth + 1);
                 case SIMPLE -> simple(head & 0x1f, in);
                 default -> throw malformed(in);
             };
@@ -152,7 +176,7 @@ final class Cbor {
             case ONE_BYTE -> in.get() & 0xffL;
             case ONE_BYTE + 1 -> in.getShort() & 0xffffL;
             case ONE_BYTE + 2 -> in.getInt() & 0xffffffffL;
-            case ONE_BYTE + 3 -> in.getLong();
+            case EIGHT_BYTES -> in.getLong();
             default -> small < ONE_BYTE ? small : -1;
         };
         if (number < 0) {
@@ -175,17 +199,19 @@ final class Cbor {
         return bytes;
     }
 
-    private static List<Object> list(final int count, final ByteBuffer in, final int depth) {
-        final List<Object> list = new ArrayList<>();
-        for (int i = 0; i < count; i++) {
+    private static List<Object> list(final int head, final ByteBuffer in, final int depth) {
+        final List<Object> list =
+                (head & 0x1f) == EIGHT_BYTES ? new SortedList() : new ArrayList<>();
+        for (int left = count(head, in); left > 0; left--) {
             list.add(read(in, depth));
         }
         return list;
     }
 
-    private static Map<Object, Object> map(final int count, final ByteBuffer in, final int depth) {
-        final Map<Object, Object> map = new LinkedHashMap<>();
-        for (int i = 0; i < count; i++) {
+    private static Map<Object, Object> map(final int head, final ByteBuffer in, final int depth) {
+        final Map<Object, Object> map =
+                (head & 0x1f) == EIGHT_BYTES ? new SortedKeys() : new LinkedHashMap<>();
+        for (int left = count(head, in); left > 0; left--) {
             map.put(read(in, depth), read(in, depth));
         }
         return map;

@@ -5,6 +5,9 @@ import java.lang.reflect.Type;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.EnumSet;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -12,6 +15,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
+import java.util.WeakHashMap;
 import java.util.stream.IntStream;
 import org.agrona.BitUtil;
 
@@ -39,6 +43,8 @@ final class CborTreeBuilder {
     record Feature(RecordShape.Field field, long place, Object what) {
     }
 
+    private static final String COPY = "store a copy in a LinkedHashMap or LinkedHashSet, and"
+            + " rebuild it after decoding";
     private static final Set<Object> ZEROS =
             Set.of(false, (byte) 0, (short) 0, '\0', 0, 0L, 0f, 0d);
 
@@ -55,7 +61,7 @@ final class CborTreeBuilder {
     }
 
     byte[] encode(final Object value, final Type type) {
-        return Cbor.write(tree(value, StoredType.of(type)), encoding == Encoding.COMPLETE);
+        return Cbor.write(tree(value, StoredType.of(type)), encoding.isFormat2());
     }
 
     private Object tree(final Object value, final StoredType type) {
@@ -111,7 +117,7 @@ final class CborTreeBuilder {
     }
 
     private Object special(final Cbor.Simple tree, final String what) {
-        if (encoding == Encoding.COMPLETE) {
+        if (encoding.isFormat2()) {
             return tree;
         }
         warnOfLoss(what);
@@ -167,19 +173,16 @@ final class CborTreeBuilder {
     }
 
     private List<Object> list(final Collection<?> elements, final StoredType type) {
-        if (type.isSorted()) {
-            requireNaturalOrder(((SortedSet<?>) elements).comparator());
-        }
-        final List<Object> list = new ArrayList<>(elements.size());
+        final List<Object> list =
+                needsMark(elements, type) ? new Cbor.SortedList()
+                        : new ArrayList<>(elements.size());
         elements.forEach(element -> list.add(tree(element, type.element())));
         return list;
     }
 
     private Map<Object, Object> map(final Map<?, ?> entries, final StoredType type) {
-        if (type.isSorted()) {
-            requireNaturalOrder(((SortedMap<?, ?>) entries).comparator());
-        }
-        final Map<Object, Object> map = new LinkedHashMap<>();
+        final Map<Object, Object> map =
+                needsMark(entries, type) ? new Cbor.SortedKeys() : new LinkedHashMap<>();
         entries.forEach((key, value) -> map.put(treeAt(2 * place, key, type.element()),
                 treeAt(2 * place + 1, value, type.mapValue())));
         if (map.size() < entries.size() && encoding == Encoding.DIRECT) {
@@ -191,11 +194,44 @@ final class CborTreeBuilder {
         return map;
     }
 
-    private static void requireNaturalOrder(final Comparator<?> order) {
-        if (order != null && !order.equals(Comparator.naturalOrder())) {
-            throw new CodecException("a comparator cannot be stored; use the natural order, or"
-                    + " declare the field as Map or Set and sort it after decoding");
+    /** Whether a set or map would lose its order without a mark. Throws if it would in any case. */
+    private boolean needsMark(final Object container, final StoredType type) {
+        if (encoding != Encoding.SNAPSHOT && !type.isSorted()) {
+            return false;
         }
+        final boolean isSorted = switch (container) {
+            case SortedSet<?> set -> requireNaturalOrder(set.comparator());
+            case SortedMap<?, ?> map -> requireNaturalOrder(map.comparator());
+            case EnumSet<?> _,EnumMap<?, ?> _ -> true;
+            default -> false;
+        };
+        if (container instanceof IdentityHashMap || container instanceof WeakHashMap
+                || container instanceof LinkedHashMap<?, ?> map && isCache(map)) {
+            throw new CodecException("a " + container.getClass().getName() + " that drops, reorders"
+                    + " or compares keys in its own way would come back as a plain map; " + COPY);
+        }
+        return isSorted && !type.isSorted();
+    }
+
+    private static boolean requireNaturalOrder(final Comparator<?> order) {
+        if (order != null && !order.equals(Comparator.naturalOrder())) {
+            throw new CodecException("a comparator cannot be stored; use the natural order, or "
+                    + COPY);
+        }
+        return true;
+    }
+
+    /** Whether a map is in the order of access, which only a trial shows, or may evict entries. */
+    @SuppressWarnings("unchecked")
+    private static boolean isCache(final LinkedHashMap<?, ?> map) {
+        if (map.getClass() != LinkedHashMap.class) {
+            return true;
+        }
+        final LinkedHashMap<Object, Object> trial = (LinkedHashMap<Object, Object>) map.clone();
+        trial.clear();
+        trial.put(1, 1);
+        trial.put(2, 2);
+        return !trial.get(1).equals(trial.firstEntry().getKey());
     }
 
     private Map<Object, Object> fields(final Object record, final RecordShape shape) {
@@ -211,7 +247,7 @@ final class CborTreeBuilder {
                     warnOfLoss("null in place of a " + each.type());
                 }
                 note(isDefault);
-                final boolean isComplete = encoding == Encoding.COMPLETE;
+                final boolean isComplete = encoding.isFormat2();
                 final Object tree = value == null && !isComplete
                         && each.type().kind() == StoredType.Kind.OPTIONAL ? null
                                 : treeAt(1, value, each.type());
@@ -224,14 +260,14 @@ final class CborTreeBuilder {
             }
         }
         field = outer;
-        if (encoding == Encoding.COMPLETE && !defaults.isEmpty()) {
+        if (encoding.isFormat2() && !defaults.isEmpty()) {
             map.put(null, defaults);
         }
         return map;
     }
 
     /** Whether a value equals {@link StoredType#defaultValue}. */
-    private static boolean isDefault(final Object value, final StoredType type) {
+    static boolean isDefault(final Object value, final StoredType type) {
         return switch (type.kind()) {
             case OPTIONAL -> value instanceof Optional<?> optional && optional.isEmpty();
             case COLLECTION -> value instanceof Collection<?> elements && elements.isEmpty();

@@ -99,14 +99,14 @@ record CborTreeReader(boolean refusesUnknownFields, boolean isComplete, boolean 
     }
 
     private Object collection(final List<?> stored, final StoredType type) {
-        final Collection<Object> elements = type.newCollection();
+        final Collection<Object> elements = type.newCollection(stored instanceof Cbor.SortedList);
         stored.forEach(element -> elements.add(key(element, type)));
         requireAll(stored.size(), elements.size(), type);
         return elements;
     }
 
     private Object map(final Map<?, ?> stored, final StoredType type) {
-        final Map<Object, Object> entries = type.newMap();
+        final Map<Object, Object> entries = type.newMap(stored instanceof Cbor.SortedKeys);
         stored.forEach((key, value) -> entries.put(key(key, type), value(value, type.mapValue())));
         requireAll(stored.size(), entries.size(), type);
         return entries;

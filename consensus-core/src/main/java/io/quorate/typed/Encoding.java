@@ -7,8 +7,13 @@ package io.quorate.typed;
  * from one that the writer did not have, so format 2 stores all fields.
  */
 enum Encoding {
-    /** Format 2, for all calls and snapshots, and the replies to those calls. */
+    /** Format 2, for all calls and the replies to them. */
     COMPLETE,
+    /**
+     * Format 2 with a mark on each set and map that is sorted although its declared type is not.
+     * Calls have no such mark, because a member of the last release would execute them unsorted.
+     */
+    SNAPSHOT,
     /**
      * Format 1 for the reply to a call in that format. Sessions keep replies, so an old log must
      * replay to the same bytes.
@@ -19,5 +24,9 @@ enum Encoding {
      * release has written. Those bytes may become part of the state, and are decoded at times that
      * nobody knows, so any difference could make members differ.
      */
-    DIRECT
+    DIRECT;
+
+    boolean isFormat2() {
+        return this == COMPLETE || this == SNAPSHOT;
+    }
 }

@@ -1,5 +1,6 @@
 package io.quorate.typed;
 
+import io.quorate.internal.abilities.ValuedReplies;
 import io.quorate.internal.typed.TypedErrors;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.Type;
@@ -9,8 +10,14 @@ import java.util.TreeSet;
 
 /** The handlers of a state machine's commands, or of its queries, by their stored names. */
 final class HandlerTable {
-    private record Route<C>(Class<C> type, Type reply, TypedStateMachine.Handler<C, ?> handler) {
+    private static final long REFUSED = 0x8000_0000_0000_0001L;  // the checksum of any refusal
+
+    private record Route<C>(Class<C> type, StoredType reply, long shape,
+            TypedStateMachine.Handler<C, ?> handler) {
     }
+
+    /** Learns the value of each reply; null if nobody compares them. */
+    ValuedReplies.Sink values;
 
     private final Map<String, Route<?>> routes = new HashMap<>();
     private final Class<?> machine;
@@ -24,28 +31,24 @@ final class HandlerTable {
         this.method = method;
     }
 
-    /** Adds a handler. A type that cannot be stored is only a warning, as it may never be used. */
+    /** Adds a handler. Throws if its types cannot be stored. */
     <C> void add(final Class<C> type, final Type reply,
             final TypedStateMachine.Handler<C, ?> handler) {
         if (Modifier.isAbstract(type.getModifiers()) && !type.isEnum()) {
             throw new IllegalArgumentException(type.getName() + " is abstract; register a handler"
                     + " for each class that implements it");
         }
-        final Route<?> other =
-                routes.putIfAbsent(StoredNames.of(type), new Route<>(type, reply, handler));
+        final String place = method + "(" + type.getName() + "): ";
+        TypeChecker.require(codec, type, place);
+        TypeChecker.require(codec, reply, place + "its reply: ");
+        final StoredType stored = StoredType.of(reply);
+        final Route<?> other = routes.putIfAbsent(RequestFormat.nameOf(type),
+                new Route<>(type, stored, TypeDigest.shapeOf(stored), handler));
         if (other != null) {
             throw new IllegalArgumentException(type.getName() + " and " + other.type.getName()
                     + " have the same name in the log; remove one handler, or rename one class with"
                     + " @StoredAs");
         }
-        final String place = method + "(" + type.getName() + "): ";
-        try {
-            RequestFormat.nameOf(type);
-        } catch (final CodecException e) {
-            Warnings.once(place + "each call will fail: " + e.getMessage());
-        }
-        TypeChecker.warn(codec, type, place + "calls can fail: ");
-        TypeChecker.warn(codec, reply, place + "calls can be executed without a reply: ");
     }
 
     private Route<?> route(final RequestFormat request) {
@@ -102,12 +105,17 @@ final class HandlerTable {
         } catch (final Exception e) {
             throw new IllegalStateException("the handler of " + request.name() + " threw " + e, e);
         }
+        if (values != null) {
+            values.onReply(route.shape, result instanceof RefusedException ? REFUSED
+                    : ValueChecksum.of(result, route.reply));
+        }
         final Encoding encoding = request.isComplete() ? Encoding.COMPLETE : Encoding.OLD_REPLY;
         try {
             if (result instanceof RefusedException refusal) {
                 return ResponseFormat.refusal(refusal.thrownReason(), codec, encoding);
             }
-            return ResponseFormat.value(RecordCodec.encode(codec, encoding, result, route.reply));
+            return ResponseFormat.value(RecordCodec.encode(codec, encoding, result,
+                    route.reply.declared()));
         } catch (final Exception e) {
             return ResponseFormat.error(new CodecException(request.name()
                     + (result instanceof RefusedException ? " was refused, but the reason"

@@ -4,15 +4,12 @@ import io.quorate.client.QuorateClient;
 import io.quorate.node.Outcome;
 import io.quorate.node.ReadLevel;
 import io.quorate.node.Reply;
-import java.lang.reflect.Modifier;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /**
  * Asks the members whether they can read a command. Any thread.
@@ -159,17 +156,12 @@ final class MemberChecks {
                 owners.put(StoredNames.of(type), type);
                 return;
             }
-            final Class<?> handled = handledClass.isEmpty() ? null : find(handledClass, type);
-            if (handled != null && isOtherCommand(type, handled)) {
-                throw conflict(type, handled);
+            if (!handledClass.isEmpty() && !isOtherVersion(type, find(handledClass, type))) {
+                throw conflict(type, handledClass);
             }
             final Class<?> owner = owners.computeIfAbsent(StoredNames.of(type), absent -> type);
             if (!owner.getName().equals(type.getName())) {
-                throw conflict(type, owner);
-            } else if (!handledClass.isEmpty()) {
-                Warnings.once(type.getName() + " goes to the handler of " + handledClass
-                        + ", because both are stored as " + StoredNames.of(type) + "; "
-                        + remedy(type));
+                throw conflict(type, owner.getName());
             }
         }
 
@@ -191,13 +183,12 @@ final class MemberChecks {
         }
 
         /**
-         * Whether two classes of this program are different commands. A moved class leaves no copy
-         * behind, but a test of an update holds two versions: with other fields, or each within its
-         * own state machine.
+         * Whether the handler's class is known to be meant: it has chosen the name, or each of the
+         * two lies within its own state machine, as in a test of an update.
          */
-        private static boolean isOtherCommand(final Class<?> type, final Class<?> handled) {
-            return !isNamed(handled) && fieldsOf(type).equals(fieldsOf(handled))
-                    && !(isWithinStateMachine(type) && isWithinStateMachine(handled));
+        private static boolean isOtherVersion(final Class<?> type, final Class<?> handled) {
+            return handled != null && (isNamed(handled)
+                    || isWithinStateMachine(type) && isWithinStateMachine(handled));
         }
 
         private static boolean isWithinStateMachine(final Class<?> type) {
@@ -205,16 +196,9 @@ final class MemberChecks {
                     && TypedStateMachine.class.isAssignableFrom(type.getDeclaringClass());
         }
 
-        private static List<String> fieldsOf(final Class<?> type) {
-            return Stream.of(type.getDeclaredFields())
-                    .filter(field -> !Modifier.isStatic(field.getModifiers()))
-                    .map(field -> field.getGenericType().getTypeName() + " " + field.getName())
-                    .toList();
-        }
-
-        private static CodecException conflict(final Class<?> type, final Class<?> other) {
+        private static CodecException conflict(final Class<?> type, final String other) {
             return new CodecException(type.getName()
-                    + " was not sent, because members cannot distinguish it from " + other.getName()
+                    + " was not sent, because members cannot distinguish it from " + other
                     + ", which has the same name; " + remedy(type));
         }
 

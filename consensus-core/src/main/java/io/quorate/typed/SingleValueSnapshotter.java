@@ -36,7 +36,7 @@ final class SingleValueSnapshotter<S> {
         final S value = state.get();
         final byte[] encoded;
         try {
-            encoded = RecordCodec.encode(codec, Encoding.COMPLETE, value, type);
+            encoded = RecordCodec.encode(codec, Encoding.SNAPSHOT, value, type);
         } catch (final Exception e) {
             throw new CodecException("the state cannot be encoded for a snapshot", e);
         }

@@ -156,24 +156,26 @@ record StoredType(Type declared, Kind kind, Class<?> raw, List<StoredType> argum
     }
 
     /** Creates an empty collection of this type, whose order is the same on all members. */
-    Collection<Object> newCollection() {
+    Collection<Object> newCollection(final boolean wasSorted) {
         if (List.class.isAssignableFrom(raw)) {
             return new ArrayList<>();
         }
-        return isSorted() ? new TreeSet<>() : new LinkedHashSet<>();
+        return isSorted() || wasSorted && raw == Set.class ? new TreeSet<>()
+                : new LinkedHashSet<>();
     }
 
     /** Creates an empty map of this type, whose order is the same on all members. */
-    Map<Object, Object> newMap() {
-        return isSorted() ? new TreeMap<>() : new LinkedHashMap<>();
+    Map<Object, Object> newMap(final boolean wasSorted) {
+        return isSorted() || wasSorted && raw == Map.class ? new TreeMap<>()
+                : new LinkedHashMap<>();
     }
 
     /** The value of a field of this type in a record that was stored without that field. */
     Object defaultValue() {
         return switch (kind) {
             case OPTIONAL -> Optional.empty();
-            case COLLECTION -> newCollection();
-            case MAP -> newMap();
+            case COLLECTION -> newCollection(false);
+            case MAP -> newMap(false);
             default ->
                 isPrimitive() ? Array.get(Array.newInstance((Class<?>) declared, 1), 0) : null;
         };

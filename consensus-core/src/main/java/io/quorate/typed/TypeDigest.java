@@ -11,8 +11,10 @@ final class TypeDigest {
         @Override
         protected String computeValue(final Class<?> type) {
             try {
-                return UUID.nameUUIDFromBytes(new TypeDigest().describe(StoredType.of(type))
-                        .getBytes(StandardCharsets.UTF_8)).toString();
+                final TypeDigest digest = new TypeDigest();
+                final String text = digest.describe(StoredType.of(type));
+                return !digest.isWhole ? ""
+                        : UUID.nameUUIDFromBytes(text.getBytes(StandardCharsets.UTF_8)).toString();
             } catch (final CodecException e) {
                 return "";
             }
@@ -20,6 +22,7 @@ final class TypeDigest {
     };
 
     private final List<Class<?>> records = new ArrayList<>();
+    private boolean isWhole = true;                      // no type within it is unsupported
 
     private TypeDigest() {
     }
@@ -27,6 +30,15 @@ final class TypeDigest {
     /** Returns the digest of a class; empty if the fields of a type within it are unknown. */
     static String of(final Class<?> type) {
         return OF_CLASSES.get(type);
+    }
+
+    /** Returns a digest of the parts of a type that {@link ValueChecksum} sees. */
+    static long shapeOf(final StoredType type) {
+        try {
+            return new TypeDigest().describe(type).hashCode();
+        } catch (final CodecException unreadable) {
+            return 0;
+        }
     }
 
     private String describe(final StoredType type) {
@@ -37,7 +49,10 @@ final class TypeDigest {
                             ? StoredNames.of(variant) + " " + describe(StoredType.of(variant))
                             : StoredNames.of((Enum<?>) each))
                     .toList();
-            case UNSUPPORTED -> throw type.unsupported();
+            case UNSUPPORTED -> {
+                isWhole = false;
+                yield "";
+            }
             default -> (type.isPrimitive() ? type.toString() : type.raw().getName())
                     + type.arguments().stream().map(this::describe).toList();
         };

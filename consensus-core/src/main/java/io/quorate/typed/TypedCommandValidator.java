@@ -1,6 +1,8 @@
 package io.quorate.typed;
 
 import io.quorate.internal.ports.CommandValidator;
+import io.quorate.internal.raft.ExecutionComparison;
+import io.quorate.internal.typed.TypedErrors;
 import io.quorate.port.StateMachine;
 import java.util.function.IntSupplier;
 import org.agrona.DirectBuffer;
@@ -30,11 +32,6 @@ final class TypedCommandValidator implements CommandValidator {
 
     @Override
     public void onStart(final IntSupplier version, final boolean asked) {
-        if (!asked) {
-            Warnings.once("a wrapper may change the commands of " + machine.getName() + ", so the"
-                    + " leader cannot refuse a command that would stop the members; if the wrapper"
-                    + " forwards commands unchanged, make its changesCommands() return false");
-        }
         isAsked = asked;
         appliedVersion = version;
     }
@@ -43,9 +40,14 @@ final class TypedCommandValidator implements CommandValidator {
     public String refusalOf(final DirectBuffer command, final int offset, final int length) {
         final RequestFormat request = RequestFormat.read(command, offset, length);
         if (request == null || request.isCheck()) {
-            return null;                         // for a wrapper; or all members answer it alike
+            return TypedErrors.NOT_TYPED;
         }
         return check(request).error();
+    }
+
+    /** Whether a leader like this member would have refused untyped bytes at the present entry. */
+    boolean hasKeptOutUntyped() {
+        return isAsked && appliedVersion.getAsInt() >= ExecutionComparison.FIRST_VERSION;
     }
 
     @Override
@@ -57,10 +59,10 @@ final class TypedCommandValidator implements CommandValidator {
     /** Answers a client's check. */
     ResponseFormat.Check answer(final RequestFormat request) {
         if (appliedVersion == null) {
-            Warnings.once(machine.getName() + " is wrapped in a state machine that does not forward"
-                    + " ability(), so the leader cannot refuse a command that would stop the"
-                    + " members; make the wrapper extend ForwardingStateMachine and wrap only one"
-                    + " state machine");
+            return new ResponseFormat.Check("nothing was executed, because " + machine.getName()
+                    + " is wrapped in a state machine that does not forward ability(); make the"
+                    + " wrapper extend ForwardingStateMachine, and wrap only one state machine",
+                    format(), "", "");
         }
         return check(request);
     }

@@ -1,5 +1,6 @@
 package io.quorate.typed;
 
+import io.quorate.internal.abilities.ValuedReplies;
 import io.quorate.internal.ports.CommandValidator;
 import io.quorate.internal.typed.TypedErrors;
 import io.quorate.port.SnapshotView;
@@ -27,8 +28,8 @@ import org.agrona.MutableDirectBuffer;
  * that this member cannot decode stops it, because the other members may have executed it. So
  * keep the handlers of all commands that were ever sent.
  *
- * <p>Each of the three methods above checks its types, and logs a warning for each field that
- * {@link Codec#records} cannot store.
+ * <p>Each of the three methods above throws a {@link CodecException} if {@link Codec#records}
+ * cannot store one of its types.
  */
 public abstract class TypedStateMachine implements StateMachine {
     /** Bytes that an error leaves free for what a wrapper adds to the reply. */
@@ -106,11 +107,10 @@ public abstract class TypedStateMachine implements StateMachine {
             final Consumer<S> restore) {
         final String place = "onSnapshot(" + type.getName() + "): ";
         if (snapshots != null) {
-            Warnings.once(place + "this replaces an earlier call, whose state will be missing"
-                    + " from snapshots; call onSnapshot once, with a record that holds the whole"
-                    + " state");
+            throw new IllegalStateException(place + "there is an earlier call; call onSnapshot"
+                    + " once, with a record that holds the whole state");
         }
-        TypeChecker.warn(codec, type, place + "snapshots can fail, and then the log grows: ");
+        TypeChecker.require(codec, type, place);
         snapshots = new SingleValueSnapshotter<>(codec, type, state, restore);
     }
 
@@ -122,7 +122,7 @@ public abstract class TypedStateMachine implements StateMachine {
         return new Codec() {
             @Override
             public byte[] encode(final Object value, final Type type) throws Exception {
-                return RecordCodec.encode(codec, Encoding.COMPLETE, value, type);
+                return RecordCodec.encode(codec, Encoding.SNAPSHOT, value, type);
             }
 
             @Override
@@ -175,11 +175,18 @@ public abstract class TypedStateMachine implements StateMachine {
             final int length, final MutableDirectBuffer reply) {
         index = entry;
         final RequestFormat request = RequestFormat.read(command, offset, length);
-        if (request != null && request.isProbe()) {
-            return put(ResponseFormat.error(request.text(), reply.capacity() - TAIL_ROOM), reply);
+        if (request != null && !request.isCheck()) {
+            return put(commands.handle(request), reply);
         }
-        return put(request == null || request.isCheck()
-                ? ResponseFormat.error(TypedErrors.NOT_TYPED) : commands.handle(request), reply);
+        final boolean isRefusal = request != null && request.isProbe();
+        if (!isRefusal && validator.hasKeptOutUntyped()) {
+            throw new CodecException("these bytes are no typed command, so the leader had another"
+                    + " state machine; give all members the same one, with the same wrappers");
+        } else if (commands.values != null) {
+            commands.values.onReply(0, 0);               // the wording does not count
+        }
+        return put(isRefusal ? ResponseFormat.error(request.text(), reply.capacity() - TAIL_ROOM)
+                : ResponseFormat.error(TypedErrors.NOT_TYPED), reply);
     }
 
     @Override
@@ -210,6 +217,8 @@ public abstract class TypedStateMachine implements StateMachine {
     public <T> T ability(final Class<T> type) {
         if (type == CommandValidator.class) {
             return type.cast(validator);
+        } else if (type == ValuedReplies.class) {
+            return type.cast((ValuedReplies) sink -> commands.values = sink);
         } else if (type == WaitingStateMachine.class && this instanceof WaitingStateMachine own) {
             return type.cast(new WithoutChecks(own));
         }

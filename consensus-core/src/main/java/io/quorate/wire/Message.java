@@ -21,7 +21,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  * <ul>
  * <li>{@code length} is that of the whole frame, with the body.
  * <li>{@code v} is the wire version of this frame, {@code new} the newest version that the sender
- * supports. Versions 4 to 7 have the same fields. A frame has a version above 4 only if older
+ * supports. Versions 4 to 8 have the same fields. A frame has a version above 4 only if older
  * builds must drop it, see {@link #version}.
  * <li>{@code incarnation} is a random number that the sender draws when it opens its storage. What
  * is remembered of a peer is valid for one incarnation.
@@ -42,7 +42,7 @@ public abstract class Message {
     /** The oldest wire version that is read. Frames carry it unless old builds must drop them. */
     public static final byte VERSION = 4;
     /** The newest wire version that this build writes and reads. */
-    public static final byte NEWEST_VERSION = 7;
+    public static final byte NEWEST_VERSION = 8;
 
     static final int LENGTH = 0;
     static final int VERSION_AT = 4;

@@ -187,7 +187,8 @@ class ReplicatedWallClockTest {
     void anIdleClusterWhoseDateIsRightWritesNothing() {
         begin(3);
         call("first");
-        final long lastIndex = cluster.run(500 * MS).lead().raft().lastIndex();
+        final long lastIndex = cluster.run(1500 * MS).lead().raft().lastIndex();
+
         assertEquals(lastIndex, cluster.run(12_000 * MS).lead().raft().lastIndex());
     }
 

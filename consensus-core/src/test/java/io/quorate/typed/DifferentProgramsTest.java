@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.Await;
-import io.quorate.LogLines;
 import io.quorate.client.QuorateClient;
 import io.quorate.internal.operator.AdminClient;
 import io.quorate.node.LocalCluster;
@@ -276,10 +275,24 @@ class DifferentProgramsTest {
     private static StateMachine hidden(final StateMachine bank) {
         return new ForwardingStateMachine(bank) {
             @Override
+            protected boolean changesCommands() {
+                return true;
+            }
+        };
+    }
+
+    @Test
+    void aWrapperThatForwardsNoAbilityFailsInTheClient() {
+        launch(1, Codec.records(), id ->
+                new ForwardingStateMachine(new Bank(Codec.records(), true)) {
+            @Override
             public <T> T ability(final Class<T> type) {
                 return null;
             }
-        };
+        });
+
+        failure(CodecException.class, "does not forward ability()",
+                client.submit(new NewerDeposit(1, null)));
     }
 
     @Test
@@ -335,15 +348,11 @@ class DifferentProgramsTest {
     }
 
     @Test
-    void aClassThatMayHaveBeenMovedIsSentWithAWarningUntilTheHandledOneIsUsed() {
+    void aClassIsNeverSentToTheHandlerOfAnotherWithItsSimpleName() {
         launchOne();
-        try (LogLines log = LogLines.of("io.quorate.typed")) {
-            assertEquals("user 7", client.submit(new Orders.Delete(7)).join());
 
-            assertTrue(log.lines().toString().contains("Orders$Delete goes to the handler of"));
-        }
-
-        client.submit(new Users.Delete(1)).join();
+        failure(CodecException.class, "@StoredAs(\"Delete\")", client.submit(new Orders.Delete(7)));
+        assertEquals("user 1", client.submit(new Users.Delete(1)).join());
         failure(CodecException.class, "Users$Delete", client.submit(new Orders.Delete(7)));
     }
 }

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertLinesMatch;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.quorate.LogLines;
 import io.quorate.port.SnapshotView;
 import java.time.LocalDateTime;
 import java.time.ZonedDateTime;
@@ -14,6 +13,7 @@ import java.util.List;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
 
 /** A mistake in a type is named at the start, and never leaves a snapshot that does not open. */
 class TypeMistakesTest {
@@ -31,7 +31,16 @@ class TypeMistakesTest {
     record Twice(int a, @StoredAs("a") int b) {
     }
 
-    record Wrong(Part part, Clash clash, TreeSet<Twice> sorted) implements Command<Object> {
+    record Wrong(Part part) implements Command<Void> {
+    }
+
+    record Clashing(Clash clash) implements Command<Object> {
+    }
+
+    record Untyped() implements Command<Object> {
+    }
+
+    record Unsortable(TreeSet<Roles> sorted) {
     }
 
     @StoredAs("")
@@ -45,7 +54,7 @@ class TypeMistakesTest {
     record Pending(Pair<String> pair) {
     }
 
-    record Roles(List<String> roles, Pair<Long> unused) {
+    record Roles(List<String> roles) {
         Roles {
             if (roles.isEmpty()) {
                 throw new IllegalArgumentException("one role at least");
@@ -61,26 +70,35 @@ class TypeMistakesTest {
 
     private final Machine machine = new Machine();
 
-    @Test
-    void eachMistakeIsAWarningThatNamesItsField() {
-        try (LogLines log = LogLines.of("io.quorate.typed")) {
-            machine.onCommand(Right.class, right -> null);
-            machine.onCommand(Wrong.class, wrong -> null);
-            machine.onQuery(Nameless.class, nameless -> 0L);
-            machine.onSnapshot(Pending.class, () -> null, state -> {});
-            machine.onSnapshot(Long.class, () -> null, state -> {});
+    private static void assertRefused(final String pattern, final Executable registration) {
+        assertLinesMatch(List.of(pattern),
+                List.of(assertThrows(RuntimeException.class, registration).getMessage()));
+    }
 
-            assertLinesMatch(List.of(".*Wrong.*Inner.dates: .*ZonedDateTime; use OffsetDateTime.*",
-                    ".*Wrong.clash: .*under one name.*", ".*Wrong.sorted: .*two fields as a.*",
-                    ".*Wrong.sorted: .*implement Comparable", ".*without a reply.*lang.Object.*",
-                    "onQuery.*1 to 255 bytes.*", "onSnapshot.*Pending.pair: .*Pair<.*",
-                    ".*replaces an earlier call.*"), log.lines());
-        }
+    @Test
+    void eachMistakeIsRefusedWithItsField() {
+        assertRefused(".*Wrong.*Inner.dates: .*ZonedDateTime; use OffsetDateTime.*",
+                () -> machine.onCommand(Wrong.class, _ -> null));
+        assertRefused(".*Clashing.clash: .*under one name.*",
+                () -> machine.onCommand(Clashing.class, _ -> null));
+        assertRefused(".*its reply.*lang.Object.*",
+                () -> machine.onCommand(Untyped.class, _ -> null));
+        assertRefused(".*1 to 255 bytes.*", () -> machine.onQuery(Nameless.class, _ -> 0L));
+        assertRefused(".*two fields as a.*", () -> saves(Twice.class));
+        assertRefused(".*Unsortable.sorted: .*implement Comparable", () -> saves(Unsortable.class));
+        assertRefused("onSnapshot.*Pending.pair: .*Pair<.*", () -> saves(Pending.class));
+        machine.onCommand(Right.class, _ -> null);
+        saves(Long.class);
+        assertRefused(".*an earlier call.*", () -> saves(Long.class));
+    }
+
+    private <S> void saves(final Class<S> type) {
+        machine.onSnapshot(type, () -> null, _ -> {});
     }
 
     @Test
     void aSnapshotOpensOrIsNotTaken() {
-        final Roles state = new Roles(new ArrayList<>(List.of("admin")), null);
+        final Roles state = new Roles(new ArrayList<>(List.of("admin")));
         final List<Roles> restored = new ArrayList<>();
         machine.onSnapshot(Roles.class, () -> state, restored::add);
 

@@ -39,7 +39,7 @@ class TypedCommandsTest {
     record Clear() implements Command<Void> {
     }
 
-    record Leak() implements Command<StringBuilder> {
+    record Leak() implements Command<String> {
     }
 
     record Forgotten() implements Command<Void> {
@@ -69,7 +69,7 @@ class TypedCommandsTest {
             onCommand(Put.class, this::apply);
             onCommand(Take.class, this::apply);
             onCommand(Clear.class, clear -> null);
-            onCommand(Leak.class, leak -> new StringBuilder());
+            onCommand(Leak.class, leak -> "half a pair: \uD83D");
             onQuery(All.class, all -> jobs);
             onQuery(Broken.class, broken -> {
                 throw new IOException("no such table");

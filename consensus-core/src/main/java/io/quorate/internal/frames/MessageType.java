@@ -37,6 +37,8 @@ public final class MessageType {
     public static final int ADDRESS_REPORT = 15;
 
     // 16 to 19 are the frames of sealed connections, which transports take off.
+    /** {@code ExecutionReport}. */
+    public static final int EXECUTION_REPORT = 20;
 
     private MessageType() {
     }
@@ -59,6 +61,7 @@ public final class MessageType {
             case CHECK_REPLY -> 56;
             case CLIENT_REPLIES -> 48;
             case ADDRESS_REPORT -> 328;
+            case EXECUTION_REPORT -> 1016;
             default -> -1;
         };
     }

@@ -16,6 +16,8 @@ final class Candidacy {
         OTHER_STORAGE,
         /** It may lack entries that it had acknowledged; see {@link Repair}. */
         REPAIRING,
+        /** Its state differs from the majority's; see {@link ExecutionComparison}. */
+        DIVERGED,
         /** Its log is empty, and another member has one; see {@link BootstrapGuard}. */
         LOG_ELSEWHERE,
         /** Its log is empty, and no operator has ordered it to found a cluster. */
@@ -66,6 +68,8 @@ final class Candidacy {
             return Obstacle.OTHER_STORAGE;
         } else if (state.repair.isUnderWay()) {
             return Obstacle.REPAIRING;
+        } else if (state.comparison.isSilenced()) {
+            return Obstacle.DIVERGED;
         } else if (cause == RoleChangeReason.TRANSFER) {
             return Obstacle.NONE;                     // the leader has chosen, and has no lease
         } else if (cause == RoleChangeReason.FORCED_BOOTSTRAP) {

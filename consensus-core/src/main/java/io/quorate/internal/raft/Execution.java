@@ -1,5 +1,6 @@
 package io.quorate.internal.raft;
 
+import io.quorate.internal.frames.UpgradeEntry;
 import io.quorate.internal.messages.HeldEntryState;
 import io.quorate.raft.Role;
 import java.util.SortedMap;
@@ -85,5 +86,12 @@ public final class Execution {
     /** Makes this leader step down, so that even a voter that it would not choose can take over. */
     public void resign() {
         raft.election.resign(RoleChangeReason.STATE_MACHINE_HANGS);
+    }
+
+    /** Appends a no-op that ends an interval to compare; false if this member cannot do so now. */
+    public boolean endInterval() {
+        return state.upgrade.isInLog(ExecutionComparison.FIRST_VERSION)
+                && state.configuration().members().size() > 1
+                && raft.room(UpgradeEntry.LENGTH_MAX) > 0 && state.upgrade.appendNoOp(state.term());
     }
 }

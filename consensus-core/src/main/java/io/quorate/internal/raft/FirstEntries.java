@@ -1,10 +1,7 @@
 package io.quorate.internal.raft;
 
-import io.quorate.internal.frames.EntryType;
 import java.util.ArrayDeque;
 import java.util.Queue;
-import org.agrona.DirectBuffer;
-import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * Appends the entries with which a leader begins its term. Only with an entry of its own term can
@@ -18,8 +15,6 @@ import org.agrona.concurrent.UnsafeBuffer;
  * end of its log.
  */
 final class FirstEntries {
-    private static final DirectBuffer NOTHING = new UnsafeBuffer(new byte[0]);
-
     private enum Kind {
         HISTORY, UPGRADE, NO_OP
     }
@@ -78,16 +73,8 @@ final class FirstEntries {
             case HISTORY -> state.log.append(state.term(),
                     state.configuration().asNewHistory().withFloorMs(floorMs));
             case UPGRADE -> state.upgrade.append(state.term(), version);
-            case NO_OP -> appendNoOp();
+            case NO_OP -> state.upgrade.appendNoOp(state.term());
         };
-    }
-
-    private boolean appendNoOp() {
-        if (!state.log.hasRoom(0)) {
-            return false;
-        }
-        state.log.append(state.term(), EntryType.NO_OP, 1, NOTHING, 0, 0);
-        return true;
     }
 
     /** Whether all are in the log, so that commands may follow. */

@@ -177,7 +177,7 @@ final class Follower {
         reply.term(state.term()).match(match, agreedIndex).round(round)
                 .identity(state.identity()).receiving(isReceiving)
                 .unfit(state.fitness() != Fitness.FIT || state.isStalled || majority.isMissing()
-                        || state.repair.isUnderWay())
+                        || state.repair.isUnderWay() || state.comparison.isSilenced())
                 .restoring(isRestoring.getAsBoolean()).heldEntry(state.heldEntry)
                 .accepted().stateLimit(state.stateLimits.own())
                 .appliedIndex(state.isStalled ? 0 : state.appliedIndex);   // it can serve nothing

@@ -7,7 +7,9 @@ import io.quorate.port.VoteStore;
 import io.quorate.raft.Configuration;
 import io.quorate.wire.Message;
 import java.util.List;
+import org.agrona.DirectBuffer;
 import org.agrona.collections.Int2IntHashMap;
+import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * Tells where in the log the formats of each wire version begin, and keeps older builds away from
@@ -26,6 +28,8 @@ import org.agrona.collections.Int2IntHashMap;
  * Only the node's thread may call this.
  */
 public final class FormatUpgrade {
+    private static final DirectBuffer NOTHING = new UnsafeBuffer(new byte[0]);
+
     private final RaftLog log;
     private final VoteStore votes;
     private final Membership membership;
@@ -34,6 +38,8 @@ public final class FormatUpgrade {
     private int markedVersion = Message.VERSION;                 // of the storage, durably
     private int baselineVersion = UpgradeEntry.BASELINE_VERSION;
     private int foundingVersionMax = Message.NEWEST_VERSION;
+    private int maxReply = -1;
+    private DirectBuffer noOp = NOTHING;                         // the payload under version 8
 
     FormatUpgrade(final RaftLog log, final VoteStore votes, final Membership membership) {
         this.log = log;
@@ -192,11 +198,26 @@ public final class FormatUpgrade {
 
     /** Appends an upgrade; false if the storage's mark is not durable yet or there is no room. */
     boolean append(final long term, final int version) {
-        if (!markStorage(version) || !log.hasRoom(UpgradeEntry.LENGTH)) {
+        return markStorage(version) && append(term, UpgradeEntry.payload(versionInLog(), version,
+                version < ExecutionComparison.FIRST_VERSION ? -1 : maxReply));
+    }
+
+    /** Appends a no-op in the format of this log; false if there is no room. */
+    boolean appendNoOp(final long term) {
+        return append(term, isInLog(ExecutionComparison.FIRST_VERSION) ? noOp : NOTHING);
+    }
+
+    private boolean append(final long term, final DirectBuffer payload) {
+        if (!log.hasRoom(payload.capacity())) {
             return false;
         }
-        log.append(term, EntryType.NO_OP, 1, UpgradeEntry.payload(versionInLog(), version), 0,
-                UpgradeEntry.LENGTH);
+        log.append(term, EntryType.NO_OP, 1, payload, 0, payload.capacity());
         return true;
+    }
+
+    /** Sets the {@code max-reply} that this member writes into the log when it leads. */
+    public void announceMaxReply(final int bytes) {
+        maxReply = bytes;
+        noOp = UpgradeEntry.payload(0, 0, bytes);
     }
 }

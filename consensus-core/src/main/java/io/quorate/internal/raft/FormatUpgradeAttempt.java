@@ -66,7 +66,7 @@ public final class FormatUpgradeAttempt {
         if (!isAgreed) {
             return askMembers();
         }
-        if (leader.room(UpgradeEntry.LENGTH) > 0) {
+        if (leader.room(UpgradeEntry.LENGTH_MAX) > 0) {
             upgrade.append(term, Message.NEWEST_VERSION);
         }
         return State.UNDER_WAY;

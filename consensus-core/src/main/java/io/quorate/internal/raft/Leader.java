@@ -196,6 +196,8 @@ final class Leader {
     RoleChangeReason onTime(final long nowNs) {
         if (state.damage.logIndex() > state.commitIndex()) {
             return RoleChangeReason.LOG_DAMAGED;
+        } else if (state.comparison.isSilenced()) {
+            return RoleChangeReason.DIVERGED;
         }
         quorumLostNs = quorumContactNs(nowNs) + state.config.electionTimeoutNsMin() + 1;
         if (nowNs - quorumLostNs >= 0) {

@@ -5,6 +5,7 @@ import io.quorate.internal.messages.AppendEntries;
 import io.quorate.internal.messages.AppendReply;
 import io.quorate.internal.messages.Check;
 import io.quorate.internal.messages.CheckReply;
+import io.quorate.internal.messages.ExecutionReport;
 import io.quorate.internal.messages.InstallSnapshot;
 import io.quorate.internal.messages.ReadReply;
 import io.quorate.internal.messages.ReadRequest;
@@ -62,6 +63,7 @@ final class MessageRouter {
             case MessageType.TIMEOUT_NOW -> onTimeoutNow((TimeoutNow) message);
             case MessageType.CHECK -> onCheck((Check) message);
             case MessageType.CHECK_REPLY -> onCheckReply((CheckReply) message);
+            case MessageType.EXECUTION_REPORT -> onExecutionReport((ExecutionReport) message);
             default -> throw new IllegalArgumentException(
                     "message type " + message.type() + " is not one between members");
         }
@@ -97,8 +99,10 @@ final class MessageRouter {
         }
     }
 
+    /** A member that has diverged keeps its state, as it may be the only one that is right. */
     private void onInstallSnapshot(final InstallSnapshot message) {
-        if (isFromLeader(message, message.promiseNs()) && mayStore(message)) {
+        if (isFromLeader(message, message.promiseNs()) && !state.comparison.isSilenced()
+                && mayStore(message)) {
             raft.compaction.receiver.onInstallSnapshot(message);
         }
     }
@@ -209,6 +213,14 @@ final class MessageRouter {
             takeOverIfDue();
         } else if (slot >= 0) {
             raft.checks.onCheckReply(reply, slot);
+        }
+    }
+
+    /** What was executed is committed, so the term does not matter. */
+    private void onExecutionReport(final ExecutionReport report) {
+        final int slot = membership.senderSlot(report);
+        if (slot >= 0) {
+            state.comparison.onReport(report, slot);
         }
     }
 

@@ -164,6 +164,11 @@ public final class Raft {
         return execution;
     }
 
+    /** Returns whether the members have executed the log alike. */
+    public ExecutionComparison comparison() {
+        return state.comparison;
+    }
+
     /** Returns whether this member has given way, because no quorum received its entries. */
     public StalledLeadership stall() {
         return leader.stall;
@@ -270,7 +275,7 @@ public final class Raft {
         };
         return ofRole + election.replies.emit(outbound) + router.emitToStaleLeaders(outbound)
                 + checks.emit(outbound) + election.bootstrap.emit(outbound)
-                + election.resignation.emit(outbound);
+                + election.resignation.emit(outbound) + state.comparison.emit(outbound);
     }
 
     /** When to call {@link #onTime} next if no message arrives before. */

@@ -23,6 +23,7 @@ final class RaftState {
     final ClusterIdentity cluster;
     final StoredDamage damage;
     final Repair repair;
+    final ExecutionComparison comparison;
     final ReceivedDamage receivedDamage = new ReceivedDamage(this);
     /** Messages ignored as their entries or snapshot chunks were damaged or impossible. */
     long malformed;
@@ -75,6 +76,7 @@ final class RaftState {
         cluster = new ClusterIdentity(this);
         damage = new StoredDamage(this, disk.snapshots());
         repair = new Repair(this, votes);
+        comparison = new ExecutionComparison(this);
     }
 
     /** Fills in this member as the sender of a reusable message. */

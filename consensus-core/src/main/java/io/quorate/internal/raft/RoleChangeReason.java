@@ -43,6 +43,8 @@ public enum RoleChangeReason {
     STATE_MACHINE_HANGS,
     /** The leader has found damage in an entry that is not committed. */
     LOG_DAMAGED,
+    /** The leader has executed the log differently from the majority. */
+    DIVERGED,
     /** The committed configuration does not list the member as a voter (thesis §4.2.2). */
     NO_LONGER_VOTER
 }

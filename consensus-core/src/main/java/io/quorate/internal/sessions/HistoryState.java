@@ -1,5 +1,6 @@
 package io.quorate.internal.sessions;
 
+import static io.quorate.internal.frames.Hashes.mix;
 import static java.nio.ByteOrder.LITTLE_ENDIAN;
 
 import io.quorate.internal.abilities.HistoryAwareStateMachine;
@@ -48,13 +49,6 @@ public final class HistoryState implements HistoryAwareStateMachine.History {
      */
     public static long idOf(final long clusterIdentity, final long term, final long index) {
         return ID_MIN | mix(mix(mix(clusterIdentity) + term) + index) >>> 3;
-    }
-
-    /** Scrambles the bits of a number (SplitMix64). Part of the log's format. */
-    private static long mix(final long number) {
-        final long first = (number ^ number >>> 30) * 0xBF58_476D_1CE4_E5B9L;
-        final long second = (first ^ first >>> 27) * 0x94D0_49BB_1331_11EBL;
-        return second ^ second >>> 31;
     }
 
     void begin(final long newId, final long newFloorMs) {

@@ -61,7 +61,7 @@ final class HardState {
     /** The version that is written from the first upgrade on. */
     static final int UPGRADED_VERSION = 6;
     /** The newest version that is read and written. */
-    static final int NEWEST_VERSION = 8;
+    static final int NEWEST_VERSION = 9;
     /** The newest version of the segment format; see {@link Batch}. */
     static final int LOG_VERSION = 2;
     /** The {@link #repairedHistory} of a member that is not being repaired. */

@@ -107,7 +107,7 @@ class HardStateFileTest {
         whole[SLOT + 7] = HardState.NEWEST_VERSION + 1;
         Files.write(file, whole);
         final StorageException refusal = assertThrows(StorageException.class, this::open);
-        assertTrue(refusal.getMessage().contains("newer version of Quorate, with format 9"),
+        assertTrue(refusal.getMessage().contains("newer version of Quorate, with format 10"),
                 refusal.getMessage());
         assertEquals(0, Arrays.compare(whole, Files.readAllBytes(file)));
     }
@@ -139,9 +139,10 @@ class HardStateFileTest {
             assertTrue(votes.markUpgraded(5));
             assertEquals(List.of(7, 7), versions(Files.readAllBytes(file)));
             Await.until("the third mark", () -> votes.markUpgraded(7));
-            assertThrows(IllegalArgumentException.class, () -> votes.markUpgraded(8));
+            Await.until("the fourth mark", () -> votes.markUpgraded(8));
+            assertThrows(IllegalArgumentException.class, () -> votes.markUpgraded(9));
         }
-        assertEquals(List.of(8, 8), versions(store(durability, 10)));
+        assertEquals(List.of(9, 9), versions(store(durability, 10)));
         assertTerm(10);
     }
 

@@ -152,7 +152,11 @@ public enum Fault {
     /** A member found its log or snapshot damaged, and repaired itself from the others. */
     DAMAGED_FILE(0.4),
     /** Empty members had no vote, and only an operator's order founded the cluster. */
-    ORDERED_FOUNDING(0.5);
+    ORDERED_FOUNDING(0.5),
+    /** A member executed a command differently from the others, in a cluster after the run. */
+    DIVERGENT_MEMBER(0.1),
+    /** A client sent ten times what the members could execute, in a cluster after the run. */
+    LASTING_OVERLOAD(0.05);
 
     private final double share;
     private final boolean hasSwitch;

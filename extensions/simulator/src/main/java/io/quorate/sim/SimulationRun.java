@@ -1,11 +1,13 @@
 package io.quorate.sim;
 
+import io.quorate.detector.Detection;
 import io.quorate.internal.sim.checks.InvariantChecker;
 import io.quorate.internal.sim.clients.CommandClients;
 import io.quorate.internal.sim.clients.HashChainMachine;
 import io.quorate.internal.sim.clients.KeyValueWorkload;
 import io.quorate.internal.sim.clients.MixedSizeLoad;
 import io.quorate.internal.sim.clients.OpaqueWorkload;
+import io.quorate.internal.sim.clients.OverloadRun;
 import io.quorate.internal.sim.clients.ReadClients;
 import io.quorate.internal.sim.clients.SessionClients;
 import io.quorate.internal.sim.clients.SimulatedClient;
@@ -32,15 +34,18 @@ import io.quorate.internal.sim.faults.RollingUpgrade;
 import io.quorate.internal.sim.faults.SlowMembers;
 import io.quorate.internal.sim.faults.WallClockSteps;
 import io.quorate.internal.sim.liveness.LivenessChecker;
+import io.quorate.internal.sim.recovery.DivergenceRun;
 import io.quorate.internal.sim.recovery.RecoveryRun;
 import io.quorate.internal.sim.settings.FaultSwitches;
 import io.quorate.internal.sim.settings.RandomSettings;
 import io.quorate.internal.sim.settings.RunParameters;
 import io.quorate.internal.sim.settings.SeededRandom;
+import io.quorate.node.HealthLimits;
 import io.quorate.node.IngressConfig;
 import io.quorate.raft.Configuration;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.BiConsumer;
 import java.util.stream.IntStream;
 
 /** One simulation from its first event to its good end: puts the parts together. */
@@ -183,26 +188,42 @@ final class SimulationRun {
         if (sim.has(Fault.ACCEPTED_LOSS) && sim.cluster.canRestart()) {
             runAccidents();
         }
+        if (sim.has(Fault.DIVERGENT_MEMBER) && sim.cluster.nodes() > 1) {
+            runAfterwards(Fault.DIVERGENT_MEMBER,
+                    (rules, ofFault) -> new DivergenceRun(running, rules, ofFault).run());
+        }
+        if (sim.has(Fault.LASTING_OVERLOAD)) {
+            runAfterwards(Fault.LASTING_OVERLOAD,
+                    (rules, ofFault) -> new OverloadRun(running, rules, ofFault).run());
+        }
         return checkAndReport(workload);
     }
 
     /** Runs a second cluster under the same conditions, which loses acknowledged writes. */
     void runAccidents() {
-        final SeededRandom ofLoss = sim.faults.random(Fault.ACCEPTED_LOSS);
-        running = new SimulationContext(sim.conditions, FaultSwitches.none(), sim.detection,
-                sim.health, simulation.traceListener, ofLoss.fork());
-        running.ingress = sim.ingress;
-        running.plant = sim.plant.afterLoss();
-        running.links = SimulatedLiveness.draw(running, ofLoss.fork());
-        ofLoss.fork();                                   // skipped, so that seeds keep their runs
-        final InvariantChecker lossChecks = InvariantChecker.attachTo(running);
-        ProcessFaults.attachTo(running, lossChecks);
-        final RecoveryRun accidents = new RecoveryRun(running, lossChecks, ofLoss);
-        if (sim.has(Fault.UPGRADE)) {
-            accidents.foundWith(sim.builds.oldVersion());
-        }
-        accidents.run();
-        sim.countIf(Fault.ACCEPTED_LOSS, running.coverage.of(Fault.ACCEPTED_LOSS) > 0);
+        runAfterwards(Fault.ACCEPTED_LOSS, (rules, ofLoss) -> {
+            ProcessFaults.attachTo(running, rules);
+            final RecoveryRun accidents = new RecoveryRun(running, rules, ofLoss);
+            if (sim.has(Fault.UPGRADE)) {
+                accidents.foundWith(sim.builds.oldVersion());
+            }
+            accidents.run();
+        });
+    }
+
+    /** Runs a further cluster for a fault that breaks the usual rules. */
+    void runAfterwards(final Fault fault, final BiConsumer<InvariantChecker, SeededRandom> run) {
+        final SeededRandom ofFault = sim.faults.random(fault);
+        final boolean isLoss = fault == Fault.ACCEPTED_LOSS;
+        running = new SimulationContext(sim.conditions, FaultSwitches.none(),
+                isLoss ? sim.detection : Detection.OF_THE_PAPER,
+                isLoss ? sim.health : HealthLimits.off(), simulation.traceListener, ofFault.fork());
+        running.ingress = isLoss ? sim.ingress : IngressConfig.of(2048, 64);
+        running.plant = sim.plant.after(fault);
+        running.links = SimulatedLiveness.draw(running, ofFault.fork());
+        ofFault.fork();                                  // skipped, so that seeds keep their runs
+        run.accept(InvariantChecker.attachTo(running), ofFault);
+        sim.countIf(fault, running.coverage.of(fault) > 0);
         running = sim;
     }
 

@@ -20,8 +20,8 @@ class PlantedRecoveryTest {
     private static void assertFound(final TestInfo test, final String rule, final PlantedBug bug) {
         final PlantedBug afterLoss = new PlantedBug() {
             @Override
-            public PlantedBug afterLoss() {
-                return bug;
+            public PlantedBug after(final Fault fault) {
+                return fault == Fault.ACCEPTED_LOSS ? bug : NONE;
             }
         };
         new BugHunt(test).assertFound("I14 one history: .*" + rule + ".*",

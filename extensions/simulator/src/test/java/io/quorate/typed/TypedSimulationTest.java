@@ -16,14 +16,14 @@ class TypedSimulationTest {
     record Next() implements Command<Long> {
     }
 
-    record Opaque() implements Command<Object> {
+    record Opaque() implements Command<String> {
     }
 
     private static final class Careless extends TypedStateMachine {
         Careless(final AtomicLong shared) {
             super(Codec.records());
             onCommand(Next.class, next -> shared.incrementAndGet());
-            onCommand(Opaque.class, opaque -> new Object());
+            onCommand(Opaque.class, opaque -> "half a pair: \uD83D");
         }
     }
 

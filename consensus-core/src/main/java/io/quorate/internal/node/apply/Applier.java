@@ -80,7 +80,7 @@ public final class Applier {
         clock = node.clocks.monotonic();
         budgetNs = node.config.heartbeatNs() / BUDGETS_PER_HEARTBEAT;
         record = node.executions;
-        executor = new EntryExecutor(log, stateMachine, parts, node.limits, raft.upgrade(), record);
+        executor = new EntryExecutor(log, stateMachine, parts, node.limits, raft, record);
         appliedIndex = log.firstIndex() - 1;
         executor.limitReplies(appliedIndex);
     }
@@ -96,6 +96,7 @@ public final class Applier {
         nth = 0;
         appliedIndex = Math.max(appliedIndex, index);
         restoredIndex = index;
+        executor.checksum.clear();
         executor.limitReplies(appliedIndex);
         pending.skippedTo(index);
     }
@@ -182,6 +183,7 @@ public final class Applier {
         appliedBytes += frameLength;
         if (type == EntryType.NO_OP) {
             leaderTerm = appliedTerm;
+            executor.checksum.onNoOp(appliedIndex, appliedTerm);
         } else if (type == EntryType.CONFIGURATION) {
             histories.onConfiguration(appliedIndex, appliedTerm,
                     Configuration.decode(run, payload, length));
@@ -227,6 +229,11 @@ public final class Applier {
         final int frameLength = EntryFrame.frameLengthAt(run, at);
         appliedBytes += frameLength;
         return frameLength;
+    }
+
+    /** Lets a leader end the interval that the members compare next; returns the work done. */
+    public int endIntervalIfDue(final long nowNs) {
+        return executor.checksum.endIfDue(nowNs);
     }
 
     /** Whether there are committed entries that can be applied now. */

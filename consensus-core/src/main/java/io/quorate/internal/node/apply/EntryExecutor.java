@@ -2,6 +2,7 @@ package io.quorate.internal.node.apply;
 
 import static java.nio.ByteOrder.LITTLE_ENDIAN;
 
+import io.quorate.internal.abilities.BuiltInServices;
 import io.quorate.internal.frames.EntryType;
 import io.quorate.internal.frames.SessionEntry;
 import io.quorate.internal.frames.UpgradeEntry;
@@ -11,7 +12,9 @@ import io.quorate.internal.node.replies.ReplyBuffer;
 import io.quorate.internal.node.requests.RequestPipeline;
 import io.quorate.internal.node.standin.Loan;
 import io.quorate.internal.node.time.TimeAndTimerDispatcher;
+import io.quorate.internal.raft.ExecutionComparison;
 import io.quorate.internal.raft.FormatUpgrade;
+import io.quorate.internal.raft.Raft;
 import io.quorate.internal.sessions.SessionAction;
 import io.quorate.internal.sessions.SessionTable;
 import io.quorate.node.ApplyException;
@@ -46,6 +49,7 @@ final class EntryExecutor {
     /** The reply to the entry that was executed last. */
     final OutgoingReply reply = new OutgoingReply();
     final EntriesAwaitingSkip held;
+    final ExecutionChecksum checksum;
     /** Commands that the state machine has executed since the start. */
     long executed;
 
@@ -56,6 +60,7 @@ final class EntryExecutor {
     private final SessionTable table;
     private final TimeAndTimerDispatcher time;
     private final boolean isTimed;
+    private final boolean hasNoLocks;
     private final IngressConfig limits;
     private final FormatUpgrade upgrade;
     private final ExecutionRecord record;
@@ -63,7 +68,7 @@ final class EntryExecutor {
     private final int maxReplyLength;
 
     EntryExecutor(final LogStorage log, final StateMachine stateMachine,
-            final RequestPipeline parts, final IngressConfig limits, final FormatUpgrade upgrade,
+            final RequestPipeline parts, final IngressConfig limits, final Raft raft,
             final ExecutionRecord record) {
         this.log = log;
         this.stateMachine = stateMachine;
@@ -71,12 +76,15 @@ final class EntryExecutor {
         time = parts.time;
         loan = parts.loan;
         this.limits = limits;
-        this.upgrade = upgrade;
+        upgrade = raft.upgrade();
+        checksum = new ExecutionChecksum(raft, stateMachine);
+        hasNoLocks = parts.hasNoLocks;
         this.record = record;
         senders = stateMachine.ability(SenderListener.class);
         isTimed = time.isNeeded();
         held = new EntriesAwaitingSkip(log, table, upgrade, limits.held());
         maxReplyLength = limits.maxReplyLength();
+        upgrade.announceMaxReply(maxReplyLength);
         buffer = new ReplyBuffer(maxReplyLength, limits.replyCapacity());
     }
 
@@ -103,6 +111,8 @@ final class EntryExecutor {
                 time.onDate(index, payload, at, length);
             } else if (type == EntryType.SKIP) {
                 held.onDecision(index, payload, at, length);
+            } else if (type == EntryType.NO_OP && length == UpgradeEntry.LENGTH_MAX) {
+                table.limitReplies(UpgradeEntry.maxReply(payload, at));
             }
             held.skipIfHeld(index, time);
         }
@@ -164,6 +174,7 @@ final class EntryExecutor {
      */
     private void answer(final long index, final int length) {
         if (length >= 0) {
+            buffer.onWritten(length);
             reply.set(Outcome.COMMITTED, index, buffer, length);
         } else if (length == SessionTable.SKIPPED) {
             reply.set(Outcome.UNSUPPORTED);
@@ -184,6 +195,10 @@ final class EntryExecutor {
         }
         final int replied;
         try {
+            if (hasNoLocks && BuiltInServices.isForLocks(frames, command, length)
+                    && upgrade.isInEffectAt(ExecutionComparison.FIRST_VERSION, index)) {
+                throw new IllegalStateException(BuiltInServices.NO_LOCKS);
+            }
             if (senders != null) {
                 senders.onSender(isOfSession ? table.owner() : SenderListener.MEMBER);
             }
@@ -198,11 +213,14 @@ final class EntryExecutor {
                     + " as the length of its reply"));
         }
         executed++;
+        checksum.onCommand(index, buffer, replied);
+        buffer.onWritten(replied);
         return replied;
     }
 
     private int call(final long index, final DirectBuffer frames, final int command,
             final int length) {
+        buffer.erase();
         loan.begin(Loan.Call.COMMAND);
         try {
             return stateMachine.apply(index, frames, command, length, buffer);

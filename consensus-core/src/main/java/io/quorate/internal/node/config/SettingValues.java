@@ -213,7 +213,8 @@ public final class SettingValues {
         return new HealthLimits(given(Settings.HEALTH_DISK).orElse(usual.diskNs()),
                 given(Settings.HEALTH_APPLY).orElse(usual.applyNs()),
                 given(Settings.HEALTH_LOOP).orElse(usual.loopNs()), usual.delayNs(), quietNs,
-                getInt(Settings.HEALTH_STAND_AFTER));
+                getInt(Settings.HEALTH_STAND_AFTER),
+                get(Settings.DIVERGENCE).equals(Settings.STOP));
     }
 
     private Keyring keyring() {

@@ -284,6 +284,13 @@ public final class Settings {
     public static final Setting<Long> HEALTH_STAND_AFTER = Setting.number("health.stand-after", 1,
             1000, "3", "After how many election timeouts without a leader an unhealthy member"
                     + " starts an election anyway.");
+    static final String STOP = "stop";
+    static final Setting<String> DIVERGENCE = Setting.choice("health.divergence",
+            new String[] {STOP, "alert"}, String::valueOf, STOP, "What this member does if its"
+                    + " replies differ from those of the majority. With `stop` it no longer"
+                    + " answers or leads. With `alert` it only reports that, which suits a service"
+                    + " whose replies may differ.");
+
     public static final Setting<String> METRICS_ADDRESS = new Setting<>("metrics.address",
             "host:port", null, "The address at which `quorate node` serves /metrics, /live and"
                     + " /ready over HTTP, without a password. `0.0.0.0` means all addresses of the"
@@ -306,7 +313,7 @@ public final class Settings {
             SESSIONS, SESSION_TIMEOUT, SESSION_WINDOW, SESSION_REPLIES, LOCKS_MAX_TIMEOUT,
             SNAPSHOT_ENTRIES, SNAPSHOT_BYTES, SNAPSHOT_INTERVAL, SNAPSHOT_KEEP, HOLD, HEALTH_DISK,
             HEALTH_PROBE, HEALTH_APPLY, HEALTH_LOOP, HEALTH_QUIET, HEALTH_STAND_AFTER,
-            METRICS_ADDRESS, SEED);
+            DIVERGENCE, METRICS_ADDRESS, SEED);
 
     private Settings() {
     }

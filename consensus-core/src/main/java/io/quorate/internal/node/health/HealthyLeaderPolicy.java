@@ -30,6 +30,8 @@ public final class HealthyLeaderPolicy {
     private static final int TIMEOUTS_TO_TRANSFER = 2;
     private static final int BEATS_OF_NOTICE = 3;
 
+    final DivergenceReporter divergence;
+
     private final HealthMonitor monitor;
     private final DiskProbe probe;
     private final Raft raft;
@@ -57,6 +59,7 @@ public final class HealthyLeaderPolicy {
         log = node.log;
         monitor = new HealthMonitor(node.health);
         probe = node.probe;
+        divergence = new DivergenceReporter(node, raft);
         retryNs = node.config.electionTimeoutNsMin();
         noticeNs = BEATS_OF_NOTICE * node.config.heartbeatNs();
         electionNs = node.config.electionTimeoutNsMax();
@@ -103,6 +106,7 @@ public final class HealthyLeaderPolicy {
 
     private int judge(final long nowNs, final long appliedIndex) {
         raft.execution().report(appliedIndex, isStalled());
+        divergence.onCycle();
         monitor.inCall(stuckNs > 0);
         monitor.onCycle(nowNs, dueNs);
         monitor.onProbe(probe.waitedNs());
@@ -153,7 +157,7 @@ public final class HealthyLeaderPolicy {
 
     /** The health that users see, in which a stalled state machine is a slow one. */
     Health health() {
-        return health;
+        return raft.comparison().divergence() == null ? health : Health.DIVERGED;
     }
 
     /** Returns the earlier of Raft's next deadline and the next check of the disk probe. */

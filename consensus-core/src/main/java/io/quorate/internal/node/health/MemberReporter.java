@@ -11,6 +11,7 @@ import io.quorate.internal.node.standin.StandIn;
 import io.quorate.internal.node.status.CounterValues;
 import io.quorate.internal.node.status.MemberReport;
 import io.quorate.internal.node.status.MetricsSampler;
+import io.quorate.internal.raft.ExecutionComparison;
 import io.quorate.internal.raft.Raft;
 import io.quorate.internal.raft.ReceivedDamage;
 import io.quorate.internal.raft.StoredDamage;
@@ -132,7 +133,8 @@ public final class MemberReporter {
                 raft.founding().waitsForOrder(),
                 raft.troubles().all(), raft.cluster().foreignMember(),
                 raft.cluster().leftOutMember(),
-                raft.status().waitAfterLossNs(), addresses.warnings(), damage(), slowCall());
+                raft.status().waitAfterLossNs(), addresses.warnings(), damage(), slowCall(),
+                health.divergence.finding());
     }
 
     /** Says in which call the state machine is, if that is slow; else returns an empty text. */
@@ -190,6 +192,10 @@ public final class MemberReporter {
     private void publishHealth() {
         final HealthMonitor monitor = health.monitor();
         counters.set(NodeCounter.HAND_OVERS, health.transfers());
+        final ExecutionComparison comparison = raft.comparison();
+        counters.set(NodeCounter.COMPARED_INDEX, comparison.agreedIndex());
+        counters.set(NodeCounter.DIVERGENCE, comparison.isSilenced() ? 3
+                : comparison.divergence() != null ? 2 : comparison.dispute() != null ? 1 : 0);
         counters.set(NodeCounter.HEALTH, health.health().ordinal());
         counters.set(NodeCounter.DISK_WAIT_US, monitor.diskNs() / 1000);
         counters.set(NodeCounter.APPLY_WAIT_US, monitor.applyNs() / 1000);

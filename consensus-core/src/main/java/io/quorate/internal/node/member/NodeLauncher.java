@@ -8,6 +8,7 @@ import io.quorate.internal.node.access.OpenPortCheck;
 import io.quorate.internal.node.config.Adapters;
 import io.quorate.internal.node.config.HeldEntry;
 import io.quorate.internal.node.config.MemberDirectory;
+import io.quorate.internal.node.parts.DivergenceFile;
 import io.quorate.internal.node.parts.ExecutionRecord;
 import io.quorate.internal.node.parts.FileProbe;
 import io.quorate.internal.node.parts.HeapGauge;
@@ -200,6 +201,9 @@ public final class NodeLauncher {
                 parts.groupOf(config));
         node.isCatchUpWatched = true;
         node.executions = executions;
+        if (directory != null && !isInMemory) {
+            DivergenceFile.attach(directory, node);
+        }
         return node;
     }
 

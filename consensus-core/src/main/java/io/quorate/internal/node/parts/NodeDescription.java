@@ -1,6 +1,7 @@
 package io.quorate.internal.node.parts;
 
 import io.quorate.internal.node.status.NodeLog;
+import io.quorate.internal.raft.ExecutionComparison.Difference;
 import io.quorate.internal.raft.RaftConfig;
 import io.quorate.node.Clocks;
 import io.quorate.node.HealthLimits;
@@ -15,6 +16,7 @@ import io.quorate.port.Transport;
 import io.quorate.port.TransportFactory.Peer;
 import io.quorate.security.Keyring;
 import java.util.List;
+import java.util.function.Consumer;
 
 /**
  * All that a {@code NodeAgent} is built from. The constructor takes what every member needs. The
@@ -35,6 +37,10 @@ public final class NodeDescription {
     public Liveness links = Liveness.NONE;
     public Keyring keyring = Keyring.OFF;
     public ExecutionRecord executions = new ExecutionRecord();
+    /** Where the member has diverged in an earlier run; null if it has not. */
+    public Difference divergence;
+    /** Stores that for the next run. */
+    public Consumer<Difference> onDiverged = _ -> {};
     public NodeLog log = NodeLog.NONE;
     public NodeLog securityLog = NodeLog.NONE;
     /** Whether the member asks its leader until it {@code DutyCycle.hasCaughtUp}. */

@@ -122,7 +122,8 @@ public final class PendingCommands {
             head++;
         }
         router.send(ranges[at + REQUESTER], ranges[at + CORRELATION] + index,
-                ranges[at + TERM] == term ? reply : reply.set(Outcome.INDETERMINATE));
+                ranges[at + TERM] == term && !raft.comparison().isSilenced() ? reply
+                        : reply.set(Outcome.INDETERMINATE));
     }
 
     /**

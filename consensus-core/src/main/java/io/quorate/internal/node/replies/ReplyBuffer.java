@@ -9,6 +9,7 @@ import org.agrona.ExpandableDirectByteBuffer;
 public final class ReplyBuffer extends ExpandableDirectByteBuffer {
     private final int allocated;
     private int limit;
+    private int written;
 
     /**
      * Creates an empty buffer.
@@ -40,5 +41,24 @@ public final class ReplyBuffer extends ExpandableDirectByteBuffer {
     @Override
     public int capacity() {
         return limit;
+    }
+
+    /** Records that so many bytes hold a reply. */
+    public void onWritten(final int length) {
+        written = Math.max(written, length);
+    }
+
+    /**
+     * Sets the bytes of earlier replies to 0. They differ between members, and would show in a
+     * reply that leaves a gap.
+     */
+    public void erase() {
+        final int length = Math.min(written, byteBuffer().capacity());
+        written = 0;
+        if (length > Long.BYTES) {
+            setMemory(0, length, (byte) 0);
+        } else {
+            putLong(0, 0);
+        }
     }
 }

@@ -7,6 +7,7 @@ import io.quorate.internal.messages.AppendEntries;
 import io.quorate.internal.messages.AppendReply;
 import io.quorate.internal.messages.Check;
 import io.quorate.internal.messages.CheckReply;
+import io.quorate.internal.messages.ExecutionReport;
 import io.quorate.internal.messages.InstallSnapshot;
 import io.quorate.internal.messages.ReadReply;
 import io.quorate.internal.messages.ReadRequest;
@@ -134,7 +135,7 @@ public final class Ingress {
             List.of(new RequestVote(), new VoteReply(), new AppendEntries(), new AppendReply(),
                     new InstallSnapshot(), new SnapshotReply(), new ReadRequest(), new ReadReply(),
                     new TimeoutNow(), new Check(), new CheckReply(), new AddressReport(),
-                    new ClientRequest(), new ClientReply())
+                    new ExecutionReport(), new ClientRequest(), new ClientReply())
                     .forEach(message -> flyweights.put(message.type(), message));
         }
 

@@ -141,6 +141,8 @@ public final class PendingReads {
         answerTo(who, number);
         if (level == null) {
             refuse(Outcome.UNSUPPORTED);
+        } else if (isSilenced()) {
+            refuse(Outcome.NOT_LEADER);
         } else if (!isWhole && level == ReadLevel.LOCAL) {
             refuse(Outcome.BACK_PRESSURED);
         } else if (isWhole && isFree(level)) {
@@ -333,6 +335,11 @@ public final class PendingReads {
         return waiting.consume(onRefused, Integer.MAX_VALUE);
     }
 
+    /** Whether this member's state must not be read, because it differs from the majority's. */
+    boolean isSilenced() {
+        return raft.comparison().isSilenced();
+    }
+
     private boolean isExcludedFollower() {
         return raft.role() == Role.FOLLOWER && raft.membership().excludesSelf();
     }
@@ -351,7 +358,10 @@ public final class PendingReads {
 
     private void answer(final DirectBuffer query, final int offset, final int length,
             final Stage stage) {
-        if (reply == null) {
+        if (isSilenced()) {
+            refuse(Outcome.NOT_LEADER);
+            return;
+        } else if (reply == null) {
             reply = new ReplyBuffer(maxReplyLength, 0);
         }
         final int replied;

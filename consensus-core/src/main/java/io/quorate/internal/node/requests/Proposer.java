@@ -1,5 +1,6 @@
 package io.quorate.internal.node.requests;
 
+import io.quorate.internal.abilities.BuiltInServices;
 import io.quorate.internal.abilities.UrgentCommands;
 import io.quorate.internal.frames.CommandRun;
 import io.quorate.internal.frames.EntryType;
@@ -56,6 +57,7 @@ final class Proposer {
     private final UrgentCommands urgent;                 // likewise
     private final TimeEntryProposer times;
     private final boolean areTimesNeeded;
+    private final boolean hasNoLocks;
     private final int runCapacity;
     private final UnsafeBuffer openHead = new UnsafeBuffer(new byte[SessionEntry.OPEN_LENGTH_MAX]);
     private final UnsafeBuffer sessionHead =
@@ -78,6 +80,7 @@ final class Proposer {
         repeats = new RepeatedCommands(raft, parts.sessions);
         growing = sizeLimiter.machine();
         validator = parts.validator;
+        hasNoLocks = parts.hasNoLocks;
         urgent = parts.urgentCommands;
         authorizer = parts.authorizer;
         areTimesNeeded = parts.time.isNeeded();
@@ -168,7 +171,8 @@ final class Proposer {
             return Outcome.OVERLOADED;
         }
         if (isInvalid(request.buffer, request.offset, request.length)) {
-            return type == EntryType.COMMAND ? Outcome.REFUSED : appendStandIn(type, request);
+            return type == EntryType.COMMAND || validator == null ? Outcome.REFUSED
+                    : appendStandIn(type, request);
         }
         final long added = addedBytes(request.buffer, request.offset, request.length);
         final Outcome ofRoom =
@@ -190,10 +194,12 @@ final class Proposer {
     }
 
     private boolean isInvalid(final DirectBuffer command, final int offset, final int length) {
-        if (validator == null) {
-            return false;
+        if (validator != null) {
+            refusal = validator.refusalOf(command, offset, length);
+        } else {
+            refusal = hasNoLocks && BuiltInServices.isForLocks(command, offset, length)
+                    ? BuiltInServices.NO_LOCKS : null;
         }
-        refusal = validator.refusalOf(command, offset, length);
         return refusal != null;
     }
 

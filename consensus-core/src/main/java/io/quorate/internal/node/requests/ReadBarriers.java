@@ -91,7 +91,12 @@ public final class ReadBarriers {
             unasked.remove();
         }
         for (; !committing.isEmpty() && committing.peek().index <= visibleIndex; work++) {
-            committing.remove().result.complete(visibleIndex);
+            if (reads.isSilenced()) {
+                committing.remove().fail("this member's state differs from that of the majority;"
+                        + " see explain()");
+            } else {
+                committing.remove().result.complete(visibleIndex);
+            }
         }
         return work;
     }

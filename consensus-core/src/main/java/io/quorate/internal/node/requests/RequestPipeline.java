@@ -1,5 +1,6 @@
 package io.quorate.internal.node.requests;
 
+import io.quorate.internal.abilities.BuiltInServices;
 import io.quorate.internal.abilities.LoggedQueries;
 import io.quorate.internal.abilities.UrgentCommands;
 import io.quorate.internal.messages.ClientReplies;
@@ -52,6 +53,8 @@ public final class RequestPipeline {
     public final RequestAuthorizer authorizer;
     /** Null if the leader cannot validate commands. */
     public final CommandValidator validator;
+    /** Whether the state machine is known to lack a coordinator. */
+    public final boolean hasNoLocks;
     final LoggedQueries loggedQueries;                   // null if there are none
     final UrgentCommands urgentCommands;                 // likewise
     public final LeaderAnnouncer announcer;
@@ -91,6 +94,8 @@ public final class RequestPipeline {
                 () -> pace.bearable() - (raft.lastIndex() - pending.answeredIndex()));
         sizeLimiter = new StateSizeLimiter(node, raft);
         validator = CommandValidator.of(stateMachine);
+        hasNoLocks = BuiltInServices.orNone(stateMachine.ability(BuiltInServices.class))
+                .locks() == BuiltInServices.Support.NO;
         loggedQueries = stateMachine.ability(LoggedQueries.class);
         urgentCommands = stateMachine.ability(UrgentCommands.class);
     }

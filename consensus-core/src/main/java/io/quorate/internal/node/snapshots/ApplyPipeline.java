@@ -81,6 +81,7 @@ public final class ApplyPipeline {
             leadership.notifyChanges(applier.leaderTerm(), applier.restoredIndex());
             work += requests.date.checkDate(nowNs, applier.appliedIndex());
             work += requests.timeEntries.proposeIfDue(applier.appliedIndex());
+            work += applier.endIntervalIfDue(nowNs);
         }
         raft.execution().reportHeld(applier.stateOfNext(raft.commitIndex()));
         requests.sizeLimiter.onApplied(applier.appliedIndex(), snapshots.isRestoring());

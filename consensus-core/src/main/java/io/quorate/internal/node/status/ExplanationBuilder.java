@@ -54,6 +54,9 @@ final class ExplanationBuilder {
         final Standing standing = report.standing();
         final ClusterHealth cluster = report.cluster();
         final ExplanationBuilder explain = new ExplanationBuilder(report);
+        if (!report.divergence().isEmpty()) {
+            explain.find(Subject.DIVERGENCE, report.divergence(), List.of());
+        }
         if (!report.slowCall().isEmpty()) {
             explain.find(APPLYING, "this member " + report.slowCall(), List.of());
         }
@@ -73,8 +76,10 @@ final class ExplanationBuilder {
                 || standing.configuration().isJoint()) {
             explain.members();
         }
-        explain.findings.addAll(troubledMembers(report.troubles(), cluster,
-                standing.leaderId()));
+        if (report.divergence().isEmpty() || !report.troubles().isEmpty()) {
+            explain.findings.addAll(troubledMembers(report.troubles(), cluster,
+                    standing.leaderId()));
+        }
         if (report.foreign() != 0) {
             explain.find(MEMBERS, "member " + report.foreign() + " belongs to another cluster with"
                     + " the same cluster.id, and is ignored; check its address and directory",

@@ -93,6 +93,7 @@ final class LeadershipChangeLogger {
             case QUORUM_LOST -> "it had no contact with a majority";
             case REPLICATION_STALLED -> "no majority received its entries";
             case STATE_MACHINE_HANGS -> "its state machine was stuck in a call";
+            case DIVERGED -> "its state differs from that of the majority";
             case LOG_DAMAGED -> "its log was found damaged";
             case NO_LONGER_VOTER -> "it was no longer a voter";
             default -> loss.reason().name();     // the others occur only while there is no leader

@@ -38,13 +38,14 @@ import java.util.concurrent.TimeUnit;
  * @param addressWarnings a sentence for each clone, and each member at an unknown address
  * @param damage          the damage that this member has found
  * @param slowCall        what to say of a slow call of the state machine; empty if there is none
+ * @param divergence      how the members disagree on what they have executed; empty if they do not
  */
 public record MemberReport(Standing standing, ClusterHealth cluster, long leaderlessNs,
         long commitIdleNs, Health health, long healthNs, long applied, long applyNs,
         boolean isPaused, long reads, Overload overload, SortedMap<Integer, Answer> foundingAnswers,
         int logHolder, boolean waitsForOrder, Map<Integer, MemberProblem> troubles, int foreign,
         int leftOut, long afterLossNs, List<String> addressWarnings, Damage damage,
-        String slowCall) {
+        String slowCall, String divergence) {
     /** For how long a report mentions an overload, or damage that was received. */
     public static final long RECENT_NS = TimeUnit.SECONDS.toNanos(10);
 

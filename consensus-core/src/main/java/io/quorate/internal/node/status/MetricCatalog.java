@@ -48,6 +48,9 @@ final class MetricCatalog {
                 + " snapshot.", Map.of(), catalog.of(NodeCounter.REPAIRS));
         catalog.gauge("repairing", "1 while this member gets back what it has cut off its damaged"
                 + " log, else 0.", catalog.of(NodeCounter.REPAIRING));
+        catalog.gauge("divergence", "0 if this member's replies match the others', 1 if they differ"
+                + " and no majority has decided, 2 if they differ from the majority's, 3 if it has"
+                + " also stopped answering.", catalog.of(NodeCounter.DIVERGENCE));
         return List.copyOf(catalog.all);
     }
 
@@ -69,9 +72,11 @@ final class MetricCatalog {
         add(Kind.COUNTER, "elections", NO_UNIT, "Terms that began since this member started.",
                 Map.of(), () -> counters.get(NodeCounter.TERM) - sampler.firstTerm);
         gauge("cluster.health", "0 green, 1 yellow (a voter is missing or behind), 2 red (no"
-                + " leader, or this member has stopped).", of(NodeCounter.CLUSTER));
+                + " leader, members disagree, or this member has stopped).",
+                of(NodeCounter.CLUSTER));
         all.add(new Metric(Kind.GAUGE, PREFIX + "member.health", NO_UNIT, "0 healthy, 1 slow disk,"
-                + " 2 slow state machine, 3 late main loop; NaN once it has stopped.", Map.of(),
+                + " 2 slow state machine, 3 late main loop, 4 diverged; NaN once it has stopped.",
+                Map.of(),
                 () -> isRunning() ? (double) counters.get(NodeCounter.HEALTH) : Double.NaN,
                 () -> 0));
     }

@@ -133,7 +133,7 @@ class ExplainWordsTest {
             final long afterLossNs) {
         return new MemberReport(standing, ClusterHealth.RED, 9000 * MS, 0, Health.HEALTHY, 0, 7, 0,
                 false, 2, null, new TreeMap<>(), 0, false, Map.of(), 0, 0, afterLossNs, List.of(),
-                new MemberReport.Damage("", false, "", false, "", false), "")
+                new MemberReport.Damage("", false, "", false, "", false), "", "")
                 .explain().findings().get(nth);
     }
 

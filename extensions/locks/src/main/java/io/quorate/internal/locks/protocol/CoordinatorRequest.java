@@ -3,6 +3,7 @@ package io.quorate.internal.locks.protocol;
 import static java.nio.ByteOrder.BIG_ENDIAN;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.quorate.internal.abilities.BuiltInServices;
 import java.nio.ByteBuffer;
 import org.agrona.DirectBuffer;
 
@@ -19,7 +20,7 @@ import org.agrona.DirectBuffer;
 @SuppressWarnings("ArrayRecordComponent")
 public record CoordinatorRequest(Opcode op, long session, long number, long ms,
         long seen, String name, byte[] body) {
-    private static final long MAGIC = 0xC0_51_4C_4F_43_4B_53_01L;    // no UTF-8, QLOCKS, format 1
+    private static final long MAGIC = BuiltInServices.LOCKS_MAGIC;
     private static final int HEAD_LENGTH = 45;
     private static final Opcode[] OPS = Opcode.values();
     private static final byte[] NOTHING = {};

@@ -6,6 +6,8 @@ import io.quorate.internal.sim.cluster.ClusterObserver;
 import io.quorate.internal.sim.cluster.SimulatedNode;
 import io.quorate.internal.sim.cluster.SimulationContext;
 import io.quorate.internal.sim.disk.SimulatedEntry;
+import io.quorate.internal.sim.events.RuleViolation;
+import io.quorate.node.NodeCounter;
 import io.quorate.sim.Event;
 import io.quorate.wire.Message;
 
@@ -32,6 +34,7 @@ public final class InvariantChecker implements ClusterObserver {
     private final UpgradeChecker upgrades;
     private final OfProcess[] processes;                 // by id
     private boolean mayLoseWrites;
+    private boolean mayDiverge;
 
     private InvariantChecker(final SimulationContext sim) {
         this.sim = sim;
@@ -54,6 +57,11 @@ public final class InvariantChecker implements ClusterObserver {
     /** Turns off the checkers that rely on one committed log; others must take their place. */
     public void allowLostWrites() {
         mayLoseWrites = true;
+    }
+
+    /** Lets members execute the log differently, and say so. */
+    public void allowDivergence() {
+        mayDiverge = true;
     }
 
     @Override
@@ -163,6 +171,11 @@ public final class InvariantChecker implements ClusterObserver {
         process.contact.afterCycle(node);
         process.handOvers.afterCycle(node);
         process.transfers.afterCycle(node);
+        if (!mayDiverge && (node.counters().get(NodeCounter.DIVERGENCE) != 0
+                || node.raft().comparison().divergedPeer() != 0)) {
+            throw new RuleViolation("I16 comparison: node {} finds that the members have executed"
+                    + " the log differently, although their replies are the same", node.id());
+        }
     }
 
     @Override

@@ -19,7 +19,7 @@ public final class TypedCommandChecker {
         return new CommandValidator() {
             @Override
             public void onStart(final IntSupplier appliedVersion, final boolean isAsked) {
-                validator.onStart(appliedVersion, isAsked);
+                validator.onStart(appliedVersion, false);        // it lets untyped bytes pass
             }
 
             @Override
@@ -27,7 +27,7 @@ public final class TypedCommandChecker {
                     final int length) {
                 final String reason =
                         validator.refusalOf(command, offset + prefix, length - prefix);
-                if (reason != null) {
+                if (reason != null && !reason.equals(TypedErrors.NOT_TYPED)) {
                     throw new RuleViolation("typed commands: {}", reason);
                 }
                 return null;

@@ -44,11 +44,16 @@ final class ClientProcess {
 
     ClientProcess(final SimulationContext sim, final SeededRandom random, final long responseNs,
             final long callNs) {
+        this(sim, random, responseNs, callNs, WINDOW);
+    }
+
+    ClientProcess(final SimulationContext sim, final SeededRandom random, final long responseNs,
+            final long callNs, final int window) {
         this.sim = sim;
         this.callNs = callNs;
         paceNs = sim.cluster.heartbeatNs() / CYCLES_PER_HEARTBEAT;
         transport = new SimulatedClientTransport(sim, random, this::wake);
-        final ClientBuilder builder = QuorateClient.builder(RunParameters.CLUSTER_ID).window(WINDOW)
+        final ClientBuilder builder = QuorateClient.builder(RunParameters.CLUSTER_ID).window(window)
                 .callTimeout(Duration.ofNanos(callNs)).responseTimeout(Duration.ofNanos(responseNs))
                 .pause(Duration.ofNanos(paceNs)).transport("simulated", transport)
                 .clock(sim.time::nowNs).inline();

@@ -6,6 +6,7 @@ import io.quorate.node.ReadLevel;
 import io.quorate.port.StateMachine;
 import io.quorate.port.Storage;
 import io.quorate.port.Transport;
+import io.quorate.sim.Fault;
 
 /**
  * What a test puts between a node and its simulated parts, to see whether the checkers find it.
@@ -16,8 +17,8 @@ public interface PlantedBug {
     PlantedBug NONE = new PlantedBug() {
     };
 
-    /** The bug of the second cluster, which loses acknowledged writes; none by default. */
-    default PlantedBug afterLoss() {
+    /** The bug of the cluster that runs afterwards for that fault; none by default. */
+    default PlantedBug after(final Fault fault) {
         return NONE;
     }
 

@@ -305,7 +305,8 @@ public final class SimulatedNetwork {
             case MessageType.SNAPSHOT_REPLY -> Event.HEAR_SNAPSHOT_REPLY;
             case MessageType.TIMEOUT_NOW -> Event.HEAR_TIMEOUT_NOW;
             case MessageType.CHECK -> Event.HEAR_CHECK;
-            case MessageType.CHECK_REPLY, MessageType.ADDRESS_REPORT -> Event.HEAR_CHECK_REPLY;
+            case MessageType.CHECK_REPLY, MessageType.ADDRESS_REPORT,
+                    MessageType.EXECUTION_REPORT -> Event.HEAR_CHECK_REPLY;
             case MessageType.READ_REQUEST -> Event.HEAR_READ_REQUEST;
             default -> Event.HEAR_READ_REPLY;
         };
