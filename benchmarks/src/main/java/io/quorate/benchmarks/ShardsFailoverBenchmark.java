@@ -15,6 +15,7 @@ import io.quorate.kv.KeyValue;
 import io.quorate.node.ClusterHealth;
 import io.quorate.node.MemberStatus;
 import io.quorate.results.Links;
+import io.quorate.shard.ShardMap;
 import io.quorate.shard.ShardedClient;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -57,7 +58,6 @@ import org.openjdk.jmh.infra.BenchmarkParams;
         settings = {"durability=page-cache", "priority.hold=1s"})
 public class ShardsFailoverBenchmark {
     private static final int MEMBERS = 3;
-    private static final byte[] WRITE = KeyValue.put("key", "value");
     /** A member that has just started still compiles its code, which slows all the others. */
     private static final long REST_NS = TimeUnit.SECONDS.toNanos(4);
     private static final int RESTS_MAX = 15;
@@ -120,16 +120,20 @@ public class ShardsFailoverBenchmark {
         }
         cluster.verify();
         witnesses = IntStream.range(0, shards)
-                .mapToObj(shard -> new WitnessWrite(client.shard(shard), CompletableFuture::join))
+                .mapToObj(shard -> new WitnessWrite(client.shard(shard),
+                        ShardMap.keyIn("witness", shard, shards), CompletableFuture::join))
                 .toList();
         LockSupport.parkNanos(schedule.drawWaitNs(random));
         cluster.await("all shards are GREEN after the idle period", this::isReady);
         killed = shards == 1 ? leaders[0] : killed % MEMBERS + 1;
-        final List<QuorateClient> touched = IntStream.range(0, shards)
-                .filter(shard -> leaders[shard] == killed).mapToObj(client::shard).toList();
+        final List<Integer> touched = IntStream.range(0, shards)
+                .filter(shard -> leaders[shard] == killed).boxed().toList();
+        final List<byte[]> puts = touched.stream()
+                .map(shard -> KeyValue.put(ShardMap.keyIn("key", shard, shards), "value")).toList();
         timer = new FailoverTimer(touched.size(), cluster.timeout());
         writes = new RepeatedWrites(touched.size(), killed,
-                group -> touched.get(group).submit(WRITE), CompletableFuture::join);
+                group -> client.shard(touched.get(group)).submit(puts.get(group)),
+                CompletableFuture::join);
     }
 
     /**

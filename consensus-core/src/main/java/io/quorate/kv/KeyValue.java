@@ -19,7 +19,8 @@ import org.agrona.concurrent.UnsafeBuffer;
  *  reply:  status 1 │ hasValue 1 │ value ...
  * </pre>
  * Flag 1 says that no value is expected. The next five flags are the bits of the key's length
- * above its lowest 15. LIST has the prefix as its key, and the key to begin after as its value.
+ * above its lowest 15. Flag 64 lets a GET or DELETE reach a key in a shard that it does not belong
+ * to. LIST has the prefix as its key, and the key to begin after as its value.
  * Static: no state, any thread.
  */
 public final class KeyValue {
@@ -33,6 +34,7 @@ public final class KeyValue {
     static final int LIST = 5;
     static final int EXPECTS_NOTHING = 1;
     static final int REPLY_HEAD = 2;
+    private static final int MISPLACED = 64;
     private static final int LOW_KEY_BITS = 15;
     private static final int HIGH_KEY_MASK = 0x1F;
     private static final int KEY_LENGTH_MAX = HIGH_KEY_MASK << LOW_KEY_BITS | Short.MAX_VALUE;
@@ -92,6 +94,19 @@ public final class KeyValue {
     /** A command that removes a key. */
     public static byte[] delete(final byte[] key) {
         return command(DELETE, 0, key, NOTHING, NOTHING);
+    }
+
+    /**
+     * Like {@link #get(byte[])}, but every shard answers it. Use it for a key that is stored in the
+     * wrong shard, which earlier releases allowed.
+     */
+    public static byte[] getMisplaced(final byte[] key) {
+        return command(GET, MISPLACED, key, NOTHING, NOTHING);
+    }
+
+    /** Like {@link #delete(byte[])}, but every shard takes it; see {@link #getMisplaced}. */
+    public static byte[] deleteMisplaced(final byte[] key) {
+        return command(DELETE, MISPLACED, key, NOTHING, NOTHING);
     }
 
     /**
@@ -218,6 +233,13 @@ public final class KeyValue {
 
     static int op(final DirectBuffer command, final int at) {
         return command.getByte(at + OP);
+    }
+
+    /** Whether a request names no single key, or looks for one in the wrong shard on purpose. */
+    static boolean isForAnyShard(final DirectBuffer command, final int at) {
+        final int op = op(command, at);
+        return op == LIST
+                || (op == GET || op == DELETE) && (command.getByte(at + FLAGS) & MISPLACED) != 0;
     }
 
     static boolean expectsNothing(final DirectBuffer command, final int at) {

@@ -1,6 +1,7 @@
 package io.quorate.kv;
 
 import io.quorate.internal.abilities.BuiltInServices;
+import io.quorate.internal.abilities.Placement;
 import io.quorate.kv.KeyValue.Status;
 import io.quorate.port.SnapshotView;
 import io.quorate.port.StateMachine;
@@ -53,7 +54,7 @@ public final class KeyValueMachine implements StateMachine {
 
     @Override
     public <T> T ability(final Class<T> type) {
-        return type == BuiltInServices.class ? type.cast(BuiltInServices.STORE)
+        return type == BuiltInServices.class || type == Placement.class ? store.ability(type)
                 : StateMachine.super.ability(type);
     }
 

@@ -1,6 +1,7 @@
 package io.quorate.kv;
 
 import io.quorate.internal.abilities.BuiltInServices;
+import io.quorate.internal.abilities.Placement;
 import io.quorate.kv.KeyValue.Status;
 import io.quorate.port.CloseableStateMachine;
 import io.quorate.port.GrowingStateMachine;
@@ -41,6 +42,7 @@ public final class KeyValueStore
     private final int bytesMax;
     private final StoredKey prefix = new StoredKey();
     private final StoredKey after = new StoredKey();
+    private final Placement placement = new KeyPlacement();
     private long upgradeIndex = Long.MAX_VALUE;
     private Listener listener;                           // null while there is none
 
@@ -155,6 +157,9 @@ public final class KeyValueStore
 
     @Override
     public <T> T ability(final Class<T> type) {
+        if (type == Placement.class) {
+            return type.cast(placement);
+        }
         return type == BuiltInServices.class ? type.cast(BuiltInServices.STORE)
                 : StateMachine.super.ability(type);
     }

@@ -2,6 +2,7 @@ package io.quorate.port;
 
 import io.quorate.internal.abilities.BuiltInServices;
 import io.quorate.internal.abilities.BuiltInServices.Support;
+import io.quorate.internal.abilities.Placement;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 
@@ -89,6 +90,9 @@ public abstract class ForwardingStateMachine implements StateMachine {
     public <T> T ability(final Class<T> type) {
         if (type == BuiltInServices.class && changesCommands()) {
             return type.cast(new BuiltInServices(Support.UNKNOWN, Support.UNKNOWN));
+        }
+        if (type == Placement.class && changesCommands()) {      // its keys may be other ones
+            return null;
         }
         return type.isInstance(this) ? type.cast(this) : machine.ability(type);
     }

@@ -1,7 +1,10 @@
 package io.quorate.shard;
 
+import io.quorate.internal.abilities.Shard;
 import io.quorate.internal.shard.ShardConfig;
 import io.quorate.node.ConfigException;
+import java.nio.charset.StandardCharsets;
+import java.util.Objects;
 
 /**
  * Says which shard has a key, and which Raft group a shard is. Clients of any version and language
@@ -11,21 +14,27 @@ import io.quorate.node.ConfigException;
  * MurmurHash3, without the sign, modulo the number of shards.
  */
 public final class ShardMap {
-    private static final long FNV_OFFSET = 0xcbf29ce484222325L;
-    private static final long FNV_PRIME = 0x100000001b3L;
-
     private ShardMap() {
     }
 
     /** The shard of a key, from 0. */
     public static int shardOf(final byte[] key, final int shards) {
-        long hash = FNV_OFFSET;
-        for (final byte each : key) {
-            hash = (hash ^ each & 0xff) * FNV_PRIME;
+        return Shard.numberOf(key, shards);
+    }
+
+    /**
+     * Returns a key or a lock's name that belongs to {@code shard}: the first of {@code stem#0},
+     * {@code stem#1} and so on that does. The same arguments always give the same name.
+     *
+     * @throws IndexOutOfBoundsException if there is no such shard
+     */
+    public static String keyIn(final String stem, final int shard, final int shards) {
+        Objects.checkIndex(shard, shards);
+        int suffix = 0;
+        while (shardOf((stem + "#" + suffix).getBytes(StandardCharsets.UTF_8), shards) != shard) {
+            suffix++;
         }
-        hash = (hash ^ hash >>> 33) * 0xff51afd7ed558ccdL;
-        hash = (hash ^ hash >>> 33) * 0xc4ceb9fe1a85ec53L;
-        return (int) (((hash ^ hash >>> 33) >>> 1) % shards);
+        return stem + "#" + suffix;
     }
 
     /**

@@ -131,7 +131,10 @@ public final class ShardedClient implements AutoCloseable {
         return ShardMap.shardOf(key, clients.size());
     }
 
-    /** The client of a shard, for calls that concern no key. Do not close it. */
+    /**
+     * The client of a shard. Do not close it. The built-in store and the locks refuse a key or a
+     * lock's name that belongs to another shard.
+     */
     public QuorateClient shard(final int shard) {
         return clients.get(shard);
     }

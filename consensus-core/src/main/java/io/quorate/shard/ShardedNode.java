@@ -1,5 +1,7 @@
 package io.quorate.shard;
 
+import io.quorate.internal.abilities.Placement;
+import io.quorate.internal.abilities.Shard;
 import io.quorate.internal.node.config.Adapters;
 import io.quorate.internal.node.config.MemberDirectory;
 import io.quorate.internal.shard.IdleLoops;
@@ -116,6 +118,10 @@ public final class ShardedNode implements AutoCloseable {
     private static RaftNode launch(final NodeConfig config, final int shard,
             final StateMachine stateMachine, final NodeParts parts) {
         final String group = "shard " + shard + " of cluster " + config.clusterId();
+        final Placement placement = stateMachine.ability(Placement.class);
+        if (placement != null) {
+            placement.assign(new Shard(shard, config.shards()));
+        }
         return RaftNode.launch(ShardConfig.of(config, shard), stateMachine, parts.group(group),
                 failure -> System.getLogger(ShardedNode.class.getName()).log(Level.ERROR,
                         "member " + config.memberId() + " of " + group + " has stopped", failure));

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.Await;
+import io.quorate.client.QuorateClient;
 import io.quorate.kv.KeyValue;
 import io.quorate.kv.KeyValueMachine;
 import io.quorate.node.ConfigException;
@@ -15,6 +16,7 @@ import io.quorate.node.NodeConfigBuilder;
 import io.quorate.node.NodeCounter;
 import io.quorate.node.RaftNode;
 import io.quorate.node.ReadLevel;
+import io.quorate.node.Reply;
 import io.quorate.port.ForwardingStateMachine;
 import io.quorate.port.StorageException;
 import io.quorate.raft.MemberRole;
@@ -113,8 +115,32 @@ class ShardedNodeTest {
         for (int shard = 0; shard < SHARDS; shard++) {
             assertEquals(shard == client.shardOf(key) ? "hello" : null,
                     KeyValue.text(client.shard(shard)
-                            .read(ReadLevel.LINEARIZABLE, KeyValue.get(key)).join().bytes()),
+                            .read(ReadLevel.LINEARIZABLE, KeyValue.getMisplaced(key)).join()
+                            .bytes()),
                     "shard " + shard);
+        }
+    }
+
+    @Test
+    void aKeyOfAnotherShardIsRefusedAloneAmongOtherCommands() {
+        launchThree();
+        final QuorateClient shard = connect().shard(0);
+        final List<String> keys = IntStream.range(0, 60)
+                .mapToObj(i -> ShardMap.keyIn("key" + i, i % 7 == 3 ? 5 : 0, SHARDS)).toList();
+
+        final List<CompletableFuture<Reply>> puts =
+                keys.stream().map(key -> shard.submit(KeyValue.put(key, "v"))).toList();
+
+        for (int i = 0; i < keys.size(); i++) {
+            final CompletableFuture<Reply> get =
+                    shard.read(ReadLevel.LOCAL, KeyValue.get(keys.get(i)));
+            for (final CompletableFuture<Reply> call : List.of(puts.get(i), get)) {
+                assertEquals(i % 7 == 3, call.handle((_, failure) -> failure != null
+                        && failure.toString().contains("belongs to shard 5 of 12, not to shard 0"))
+                        .join(), keys.get(i));
+            }
+            assertEquals(i % 7 == 3 ? null : "v", KeyValue.text(shard.read(ReadLevel.LINEARIZABLE,
+                    KeyValue.getMisplaced(keys.get(i).getBytes(UTF_8))).join().bytes()));
         }
     }
 

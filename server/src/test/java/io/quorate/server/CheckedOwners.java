@@ -25,6 +25,7 @@ final class CheckedOwners implements AutoCloseable {
     /** How long a leader works on after its term, so that a successor who is early gets caught. */
     private static final long WIND_DOWN_NS = TimeUnit.MILLISECONDS.toNanos(300);
 
+    private final int shard;
     private final String lockName;
     private final String leadership;
     private final Workers workers;
@@ -39,8 +40,9 @@ final class CheckedOwners implements AutoCloseable {
 
     CheckedOwners(final int shard, final Workers workers, final GrantChecker grants,
             final JournalChecker journal) {
-        lockName = "invoice-" + shard;
-        leadership = "scheduler-" + shard;
+        this.shard = shard;
+        lockName = CheckedKeys.keyIn(shard, "invoice");
+        leadership = CheckedKeys.keyIn(shard, "scheduler");
         this.workers = workers;
         this.grants = grants;
         this.journal = journal;
@@ -87,8 +89,8 @@ final class CheckedOwners implements AutoCloseable {
             final long session = won.session().id();
             grants.onGrant(won.condition(), won::isValid)
                     .ifPresent(former -> requireRefused(client, former));
-            won.session().put(LEADER_KEYS + won.token(), Long.toString(session));
-            leaderKeys.put(LEADER_KEYS + won.token(), won.session());
+            won.session().put(keyOf(won), Long.toString(session));
+            leaderKeys.put(keyOf(won), won.session());
             term = won;
             while (won.isValid()) {
                 workers.step(leadership, () -> journal.append(client, won.condition()));
@@ -102,11 +104,16 @@ final class CheckedOwners implements AutoCloseable {
         }
     }
 
+    /** The key that the leader of that term puts. */
+    String keyOf(final Term won) {
+        return CheckedKeys.keyIn(shard, LEADER_KEYS + won.token());
+    }
+
     /** Writes as a former holder would after a pause. */
     void requireRefused(final TypedClient client, final Condition former) {
         requireRefused(former, () -> journal.append(client, former));
         requireRefused(former,
-                () -> Store.of(client.untyped()).put(CheckedKeys.COUNTER, "-1", former));
+                () -> Store.of(client.untyped()).put(CheckedKeys.counterIn(shard), "-1", former));
     }
 
     private static void requireRefused(final Condition former, final Runnable write) {

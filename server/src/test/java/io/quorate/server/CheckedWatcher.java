@@ -67,7 +67,7 @@ final class CheckedWatcher implements Watcher {
             version = change.version();
             final String before = change.isRemoval() ? keys.remove(change.key())
                     : keys.put(change.key(), change.value());
-            if (change.key().equals(CheckedKeys.COUNTER)) {
+            if (CheckedKeys.isCounter(change.key())) {
                 assertEquals(CheckedKeys.next(before), change.value(), "the next count");
             } else {
                 assertEquals(change.isRemoval(), before != null, change + " follows " + before);

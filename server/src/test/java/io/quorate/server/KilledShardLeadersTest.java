@@ -198,8 +198,8 @@ class KilledShardLeadersTest {
     /** What a shard answers to the question for a key; null if it does not answer. */
     private static byte[] read(final ShardedClient client, final int shard, final String key) {
         try {
-            return client.shard(shard).read(ReadLevel.LINEARIZABLE, KeyValue.get(key)).join()
-                    .bytes();
+            return client.shard(shard)
+                    .read(ReadLevel.LINEARIZABLE, KeyValue.getMisplaced(bytes(key))).join().bytes();
         } catch (final CompletionException notYet) {
             return null;
         }

@@ -46,7 +46,7 @@ final class ShardLoad {
         writers = writeClients.stream()
                 .map(client -> TypedClient.of(client.shard(shard), Codec.records())).toList();
         journal = new JournalChecker(JournalChecker.readHead(readClient.shard(shard)));
-        keys = new CheckedKeys(CheckedKeys.readCount(reader));
+        keys = new CheckedKeys(shard, reader);
         owners = new CheckedOwners(shard, workers, grants, journal);
         steady = new CheckedWatcher(workers, Store.of(watchClient.shard(shard)));
         resumed = new CheckedWatcher(workers, reader);
@@ -66,12 +66,13 @@ final class ShardLoad {
 
     /** Checks the store and the watchers of a paused load. One resumes from the last check. */
     void checkKeys() {
-        assertThrows(MissingRightException.class, () -> reader.delete(CheckedKeys.COUNTER));
-        assertEquals(keys.acknowledged(), CheckedKeys.readCount(reader), "the counter");
+        assertThrows(MissingRightException.class,
+                () -> reader.delete(CheckedKeys.counterIn(shard)));
+        assertEquals(keys.acknowledged(), keys.readCount(reader), "the counter");
         workers.await("exactly the keys of the leaders' open sessions in shard " + shard, () -> {
             final List<String> listed = reader.list(CheckedOwners.LEADER_KEYS);
             return listed.equals(owners.expectedLeaderKeys())
-                    && listed.contains(CheckedOwners.LEADER_KEYS + owners.term().token());
+                    && listed.contains(owners.keyOf(owners.term()));
         });
         final Map<String, String> stored = CheckedKeys.readAll(reader);
         steady.awaitState(stored);

@@ -80,7 +80,7 @@ final class LeaderFaultTrial implements RepeatableTrial, AutoCloseable {
             awaitCommit(client.submit(WRITE));
             LockSupport.parkNanos(INTERVAL_NS);
         }
-        witness = new WitnessWrite(client, call -> ClientTarget.await(client, call));
+        witness = new WitnessWrite(client, "witness", call -> ClientTarget.await(client, call));
         establishedBefore = cluster.members().stream()
                 .map(member -> member.counter(NodeCounter.ESTABLISHED_NS)).toList();
         LockSupport.parkNanos(schedule.drawWaitNs(random));

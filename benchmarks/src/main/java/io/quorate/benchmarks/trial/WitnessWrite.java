@@ -10,28 +10,29 @@ import java.util.function.Function;
 
 /** A write that is acknowledged before a fault, and must be read back after it. */
 public final class WitnessWrite {
-    private static final String KEY = "witness";
-
     private final QuorateClient client;
+    private final String key;
     private final Function<CompletableFuture<Reply>, Reply> waiter;
     private final String value = Long.toString(System.nanoTime());
 
     /**
      * Puts a new value into the client's key-value store, and waits for the answer.
      *
+     * @param key    one that belongs to the client's shard
      * @param waiter returns a call's reply, and runs the client until then if it has no thread
      */
-    public WitnessWrite(final QuorateClient client,
+    public WitnessWrite(final QuorateClient client, final String key,
             final Function<CompletableFuture<Reply>, Reply> waiter) {
         this.client = client;
+        this.key = key;
         this.waiter = waiter;
-        await(client.submit(KeyValue.put(KEY, value)));
+        await(client.submit(KeyValue.put(key, value)));
     }
 
     /** Throws a {@link SafetyViolation} unless the value is still there. */
     public void verify() {
         final String found =
-                KeyValue.text(await(client.read(ReadLevel.LINEARIZABLE, KeyValue.get(KEY))));
+                KeyValue.text(await(client.read(ReadLevel.LINEARIZABLE, KeyValue.get(key))));
         if (!value.equals(found)) {
             throw new SafetyViolation("lost: the value " + value + " was acknowledged before the"
                     + " fault, but a read after the fault returned '" + found + "'");
@@ -41,7 +42,7 @@ public final class WitnessWrite {
     private byte[] await(final CompletableFuture<Reply> call) {
         final Reply reply = waiter.apply(call);
         if (!reply.outcome().isDone()) {
-            throw new IllegalStateException("a call for the key " + KEY + " failed with " + reply);
+            throw new IllegalStateException("a call for the key " + key + " failed with " + reply);
         }
         return reply.bytes();
     }

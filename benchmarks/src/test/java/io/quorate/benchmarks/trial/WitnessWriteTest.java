@@ -17,7 +17,7 @@ class WitnessWriteTest {
     void aValueThatIsNoLongerThereIsASafetyViolation() {
         try (LocalCluster cluster = LocalCluster.launch(1, member -> new KeyValueStore());
                 QuorateClient client = QuorateClient.of(cluster)) {
-            final WitnessWrite write = new WitnessWrite(client, CompletableFuture::join);
+            final WitnessWrite write = new WitnessWrite(client, "witness", CompletableFuture::join);
             write.verify();
 
             client.submit(KeyValue.delete("witness")).join();

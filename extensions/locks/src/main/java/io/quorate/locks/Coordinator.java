@@ -5,6 +5,7 @@ import io.quorate.internal.abilities.BuiltInServices;
 import io.quorate.internal.abilities.HistoryAwareStateMachine;
 import io.quorate.internal.abilities.LoggedQueries;
 import io.quorate.internal.abilities.OperatorCommands;
+import io.quorate.internal.abilities.Placement;
 import io.quorate.internal.abilities.UrgentCommands;
 import io.quorate.internal.checkpoint.RecordOwner;
 import io.quorate.internal.locks.protocol.CoordinatorRequest;
@@ -12,6 +13,7 @@ import io.quorate.internal.locks.protocol.CoordinatorResponse;
 import io.quorate.internal.locks.protocol.Opcode;
 import io.quorate.internal.locks.state.CoordinatorCheckpointer;
 import io.quorate.internal.locks.state.CoordinatorCommandApplier;
+import io.quorate.internal.locks.state.CoordinatorPlacement;
 import io.quorate.internal.locks.state.CoordinatorQueryHandler;
 import io.quorate.internal.locks.state.CoordinatorRecords;
 import io.quorate.internal.locks.state.CoordinatorSnapshotter;
@@ -71,6 +73,7 @@ public final class Coordinator extends ForwardingStateMachine
     private final SessionOwnerMonitor monitor = new SessionOwnerMonitor();
     private final CoordinatorTables tables;
     private final CoordinatorCommandApplier commands;
+    private final CoordinatorPlacement placement;
     private final CoordinatorQueryHandler queries;
     private final CoordinatorSnapshotter snapshots;
     private final TimedStateMachine timed;               // these are null if the service is none
@@ -87,7 +90,8 @@ public final class Coordinator extends ForwardingStateMachine
         tables = new CoordinatorTables(ownStore == null ? (KeyValueStore) service : ownStore,
                 monitor);
         commands = new CoordinatorCommandApplier(tables, service);
-        queries = new CoordinatorQueryHandler(tables);
+        placement = new CoordinatorPlacement(tables, service);
+        queries = new CoordinatorQueryHandler(tables, placement);
         snapshots = new CoordinatorSnapshotter(tables, service);
         timed = service.ability(TimedStateMachine.class);
         growing = service.ability(GrowingStateMachine.class);
@@ -293,6 +297,9 @@ public final class Coordinator extends ForwardingStateMachine
         }
         if (type == UrgentCommands.class) {
             return type.cast((UrgentCommands) Coordinator::isSignOfLife);
+        }
+        if (type == Placement.class) {
+            return type.cast(placement);
         }
         if (type == RecordOwner.class) {
             return type.cast(new CoordinatorRecords(tables));

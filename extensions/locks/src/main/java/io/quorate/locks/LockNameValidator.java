@@ -1,7 +1,9 @@
 package io.quorate.locks;
 
+import io.quorate.internal.abilities.Shard;
 import io.quorate.internal.locks.protocol.WatchedKeys;
 import io.quorate.internal.locks.state.CoordinatorCommandApplier;
+import io.quorate.internal.locks.state.CoordinatorPlacement;
 
 /** Checks the names of owners and locks, and watched keys. */
 final class LockNameValidator {
@@ -24,6 +26,24 @@ final class LockNameValidator {
                     + " characters or less, not " + text.length());
         }
         return text;
+    }
+
+    /** Returns a lock's name; throws if it is invalid, or belongs to another shard. */
+    static String lockIn(final Shard shard, final String name) {
+        require(CoordinatorPlacement.refusalOfLock(shard, check("a lock's name", name)), name);
+        return name;
+    }
+
+    /** Returns {@code keys}; throws if they are one key that belongs to another shard. */
+    static WatchedKeys keysIn(final Shard shard, final WatchedKeys keys) {
+        require(CoordinatorPlacement.refusalOfWatch(shard, keys), keys.text());
+        return keys;
+    }
+
+    private static void require(final String refusal, final String name) {
+        if (refusal != null) {
+            throw new IllegalArgumentException("'" + name + "' is refused: " + refusal);
+        }
     }
 
     static WatchedKeys watchedPrefix(final String prefix) {

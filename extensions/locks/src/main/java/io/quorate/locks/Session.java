@@ -34,6 +34,9 @@ import java.util.function.Consumer;
  * <p><b>Code that runs on after a pause does not know of the loss.</b> Only a {@link Condition} or
  * a token stops its writes.
  *
+ * <p>With shards, a lock belongs to the shard of its name. A session of another shard throws an
+ * {@link IllegalArgumentException} for it.
+ *
  * <p>Any thread may call it. A call that waits for the cluster throws an
  * {@link IllegalStateException} on a thread that the answer needs, such as the client's own or the
  * leading member's.
@@ -147,8 +150,7 @@ public final class Session implements AutoCloseable {
     private Optional<Lock> acquire(final String name, final Opcode op,
             final long timeoutNs)
             throws InterruptedException {
-        final LockRequest claim = new LockRequest(lease,
-                LockNameValidator.check("a lock's name", name));
+        final LockRequest claim = new LockRequest(lease, checked(name));
         connection.guard.check();
         final CountDownLatch decided = new CountDownLatch(1);
         synchronized (connection) {
@@ -164,6 +166,10 @@ public final class Session implements AutoCloseable {
             throw e;
         }
         return lockOf(claim);
+    }
+
+    private String checked(final String lockName) {
+        return LockNameValidator.lockIn(store.shard(), lockName);
     }
 
     private Optional<Lock> lockOf(final LockRequest claim) {
@@ -190,7 +196,7 @@ public final class Session implements AutoCloseable {
      *         it has returned, for one session timeout at most
      */
     public Registration lead(final String name, final Leader leader) {
-        LockNameValidator.check("a lock's name", name);
+        checked(name);
         synchronized (connection) {
             requireOpen();
             final LeaderThread thread = new LeaderThread(scope.sessions, name, leader,
@@ -206,8 +212,7 @@ public final class Session implements AutoCloseable {
      */
     public Registration observe(final String name, final Consumer<Optional<Holder>> observer) {
         final LockHolderWatch observation =
-                new LockHolderWatch(connection, LockNameValidator.check("a lock's name", name),
-                        observer);
+                new LockHolderWatch(connection, checked(name), observer);
         return register(observation, observation::start);
     }
 
@@ -228,7 +233,8 @@ public final class Session implements AutoCloseable {
     }
 
     private Registration watch(final WatchedKeys keys, final long version, final Watcher watcher) {
-        final KeyChangePoller watch = new KeyChangePoller(connection, keys, version, watcher);
+        final KeyChangePoller watch = new KeyChangePoller(connection,
+                LockNameValidator.keysIn(store.shard(), keys), version, watcher);
         return register(watch, watch::start);
     }
 

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.quorate.client.ClientException;
 import io.quorate.client.QuorateClient;
+import io.quorate.internal.abilities.Shard;
 import io.quorate.internal.locks.protocol.CoordinatorRequest;
 import io.quorate.internal.locks.protocol.CoordinatorResponse;
 import io.quorate.internal.locks.protocol.Opcode;
@@ -26,6 +27,9 @@ import java.util.Optional;
  * <p>Calls wait for the answer. They throw a {@link ClientException} as the
  * client does, and an {@link IllegalStateException} if the cluster has no coordinator.
  *
+ * <p>With shards, a store has the keys of its client's shard, and lists and watches only those. The
+ * members refuse a key or a lock of another shard, with the outcome {@link Outcome#REFUSED}.
+ *
  * <p>A write is applied once at most, even through a failover, so a result of false means that this
  * call wrote nothing. If the outcome is unknown, the call throws an
  * {@link io.quorate.client.InDoubtException}, and the write may still be applied later. To find
@@ -33,7 +37,7 @@ import java.util.Optional;
  */
 public final class Store {
     private final QuorateClient client;
-    private volatile boolean isChecked;
+    private volatile Shard shard;                        // null until the cluster has answered
 
     private Store(final QuorateClient client) {
         this.client = client;
@@ -55,9 +59,20 @@ public final class Store {
      * Returns the value of a key as bytes. The read sees all writes that were answered before it.
      */
     public Optional<byte[]> getBytes(final String key) {
-        return Optional.ofNullable(KeyValue.value(
-                replyOf(read(CoordinatorRequest.of(Opcode.READ)
-                        .withBody(KeyValue.get(key))))));
+        return valueOf(KeyValue.get(key));
+    }
+
+    /**
+     * Like {@link #getBytes}, but every shard answers it. Use it for a key that is stored in the
+     * wrong shard, which earlier releases allowed.
+     */
+    public Optional<byte[]> getMisplaced(final String key) {
+        return valueOf(KeyValue.getMisplaced(key.getBytes(UTF_8)));
+    }
+
+    private Optional<byte[]> valueOf(final byte[] get) {
+        return Optional.ofNullable(
+                KeyValue.value(replyOf(read(CoordinatorRequest.of(Opcode.READ).withBody(get)))));
     }
 
     /** Sets the value of a key, which does not expire. */
@@ -197,6 +212,12 @@ public final class Store {
         return KeyValue.status(replyOf(write(deleteOf(key)))) == KeyValue.Status.OK;
     }
 
+    /** Like {@link #delete(String)}, but every shard takes it; see {@link #getMisplaced}. */
+    public boolean deleteMisplaced(final String key) {
+        return KeyValue.status(replyOf(write(CoordinatorRequest.of(Opcode.WRITE)
+                .withBody(KeyValue.deleteMisplaced(key.getBytes(UTF_8)))))) == KeyValue.Status.OK;
+    }
+
     /**
      * Removes a key if a lock is still held; returns false if there was no such key.
      *
@@ -248,7 +269,7 @@ public final class Store {
     }
 
     private Registration watch(final WatchedKeys keys, final long version, final Watcher watcher) {
-        checkCoordinator();
+        LockNameValidator.keysIn(shard(), keys);
         final CoordinatorConnection connection =
                 new CoordinatorConnection(client, SystemScheduler.INSTANCE);
         final KeyChangePoller watch = new KeyChangePoller(connection, keys, version, watcher);
@@ -305,16 +326,22 @@ public final class Store {
      * stop a state machine.
      */
     private void checkCoordinator() {
-        if (!isChecked) {
+        if (shard == null) {
             askTimeoutMsMax();
         }
+    }
+
+    /** Returns the shard that the client talks to. A session's store knows it without asking. */
+    Shard shard() {
+        checkCoordinator();
+        return shard;
     }
 
     /** Asks for the longest timeout of a session; 0 if the cluster is too old to have a limit. */
     long askTimeoutMsMax() {
         final CoordinatorResponse response = read(CoordinatorRequest.of(Opcode.CHECK));
         bodyOf(response);
-        isChecked = true;
+        shard = response.shard();
         return response.number();
     }
 

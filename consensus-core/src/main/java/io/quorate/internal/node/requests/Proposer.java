@@ -46,6 +46,7 @@ final class Proposer {
     private static final int FRAME_BYTES_MAX = 2_000;
 
     private final Raft raft;
+    private final RequestPipeline parts;
     private final PendingCommands pending;
     private final IngressConfig limits;
     private final LogClock clock;
@@ -71,6 +72,7 @@ final class Proposer {
     Proposer(final Raft raft, final RequestPipeline parts, final IngressConfig limits,
             final int maxPayloadLength) {
         this.raft = raft;
+        this.parts = parts;
         this.limits = limits;
         clock = parts.clock;
         pending = parts.pending;
@@ -126,6 +128,7 @@ final class Proposer {
             if (next > limit || length > limits.maxCommandLength()
                     || bytes + IngressConfig.OVERHEAD + length > bytesMax
                     || isForOperators(commands, CommandRun.commandOffset(to), length)
+                    || parts.wrongShard(commands, CommandRun.commandOffset(to), length) != null
                     || isInvalid(commands, CommandRun.commandOffset(to), length)) {
                 break;
             }

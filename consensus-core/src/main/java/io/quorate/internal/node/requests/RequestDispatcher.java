@@ -35,6 +35,7 @@ import org.agrona.collections.Long2LongHashMap;
  */
 final class RequestDispatcher implements ClientHandler {
     private final Raft raft;
+    private final RequestPipeline parts;
     private final Proposer proposer;
     private final LeaderAnnouncer announcer;
     private final PendingReads reads;
@@ -62,6 +63,7 @@ final class RequestDispatcher implements ClientHandler {
     RequestDispatcher(final NodeDescription node, final Raft raft, final RequestPipeline parts,
             final Proposer proposer, final Consumer<IncomingRequest> admin) {
         this.raft = raft;
+        this.parts = parts;
         this.proposer = proposer;
         this.admin = admin;
         clusterId = node.config.clusterId();
@@ -215,10 +217,14 @@ final class RequestDispatcher implements ClientHandler {
     void take(final IncomingRequest request) {
         final boolean isRead = request.kind == ClientRequest.READ;
         final boolean isWork = isRead || request.kind == ClientRequest.COMMAND;
+        final String wrongShard =
+                isWork ? parts.wrongShard(request.buffer, request.offset, request.length) : null;
         if (request.length > maxCommandLength) {
             router.send(request.requester, request.correlation, Outcome.TOO_LARGE);
         } else if (isWork && router.outbox.refusesWork(request.requester)) {
             router.send(request.requester, request.correlation, Outcome.BACK_PRESSURED);
+        } else if (wrongShard != null) {
+            router.send(request.requester, request.correlation, OutgoingReply.refused(wrongShard));
         } else if (isWork && !admission.admits(request.bytes())) {
             refuse(request, Outcome.OVERLOADED, admission.refusal());
         } else if (isRead && loggedQueries != null

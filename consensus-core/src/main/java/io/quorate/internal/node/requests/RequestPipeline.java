@@ -2,6 +2,7 @@ package io.quorate.internal.node.requests;
 
 import io.quorate.internal.abilities.BuiltInServices;
 import io.quorate.internal.abilities.LoggedQueries;
+import io.quorate.internal.abilities.Placement;
 import io.quorate.internal.abilities.UrgentCommands;
 import io.quorate.internal.messages.ClientReplies;
 import io.quorate.internal.node.access.RequestAuthorizer;
@@ -28,6 +29,7 @@ import io.quorate.port.Transport;
 import io.quorate.wire.ClientReply;
 import io.quorate.wire.ClientRequest;
 import io.quorate.wire.Message;
+import org.agrona.DirectBuffer;
 
 /**
  * The parts that admit clients' requests, hold them while they wait, and route their replies.
@@ -57,6 +59,7 @@ public final class RequestPipeline {
     public final boolean hasNoLocks;
     final LoggedQueries loggedQueries;                   // null if there are none
     final UrgentCommands urgentCommands;                 // likewise
+    private final Placement placement;                   // likewise
     public final LeaderAnnouncer announcer;
     final LogClock clock;
     private final Raft raft;
@@ -98,6 +101,12 @@ public final class RequestPipeline {
                 .locks() == BuiltInServices.Support.NO;
         loggedQueries = stateMachine.ability(LoggedQueries.class);
         urgentCommands = stateMachine.ability(UrgentCommands.class);
+        placement = stateMachine.ability(Placement.class);
+    }
+
+    /** Returns why a command or query belongs in another shard; null if it does not. */
+    String wrongShard(final DirectBuffer request, final int offset, final int length) {
+        return placement == null ? null : placement.refusalOf(request, offset, length);
     }
 
     private <M extends Message> M sentBy(final RaftConfig config, final M message) {

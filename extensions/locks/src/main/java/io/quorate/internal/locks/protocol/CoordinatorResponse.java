@@ -3,6 +3,7 @@ package io.quorate.internal.locks.protocol;
 import static java.nio.ByteOrder.BIG_ENDIAN;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.quorate.internal.abilities.Shard;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import org.agrona.MutableDirectBuffer;
@@ -53,6 +54,18 @@ public record CoordinatorResponse(ResponseStatus status, long number, long versi
     public long graceMs() {
         return status != ResponseStatus.REFUSED && body.length == Long.BYTES
                 ? ByteBuffer.wrap(body).getLong() : 0;
+    }
+
+    /** The answer to {@link Opcode#CHECK}. */
+    public static CoordinatorResponse ofCheck(final long timeoutMsMax, final Shard shard) {
+        return of(ResponseStatus.OK, timeoutMsMax, shard.count() == 1 ? NOTHING : ByteBuffer
+                .allocate(2 * Integer.BYTES).putInt(shard.number()).putInt(shard.count()).array());
+    }
+
+    /** In the answer to {@link Opcode#CHECK}: the shard that has answered. */
+    public Shard shard() {
+        final ByteBuffer in = ByteBuffer.wrap(body);
+        return body.length == 0 ? Shard.ONLY : new Shard(in.getInt(), in.getInt());
     }
 
     public static CoordinatorResponse refused(final String reason) {

@@ -7,7 +7,7 @@ package io.quorate.internal.locks.protocol;
 public enum Opcode {
     /**
      * Query: whether the cluster takes these requests. From wire version 6 on, the answer is the
-     * longest timeout that a session may have; before, it is 0.
+     * longest timeout that a session may have; before, it is 0. With shards, it names the shard.
      */
     CHECK,
     /** Opens a session: owner {@code name}, timeout {@code ms}, listener {@code number, body}. */

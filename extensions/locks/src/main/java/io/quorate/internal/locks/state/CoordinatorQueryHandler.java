@@ -31,9 +31,12 @@ public final class CoordinatorQueryHandler {
     private static final int READERS_WATCHES_MIB = 16;
 
     private final CoordinatorTables tables;
+    private final CoordinatorPlacement placement;
 
-    public CoordinatorQueryHandler(final CoordinatorTables tables) {
+    public CoordinatorQueryHandler(final CoordinatorTables tables,
+            final CoordinatorPlacement placement) {
         this.tables = tables;
+        this.placement = placement;
     }
 
     /** Returns what a query must wait for; null if it can be answered now or is malformed. */
@@ -103,7 +106,7 @@ public final class CoordinatorQueryHandler {
 
     private CoordinatorResponse answer(final CoordinatorRequest query, final int room) {
         return switch (query.op()) {
-            case CHECK -> CoordinatorResponse.ok(tables.timeoutMsMax());
+            case CHECK -> CoordinatorResponse.ofCheck(tables.timeoutMsMax(), placement.shard());
             case IS_OPEN -> isOpen(query);
             case SESSIONS -> new ListingPage(tables, room).ofSessions(query.session());
             case QUEUES -> new ListingPage(tables, room).ofQueues(query.name(), query.number());
