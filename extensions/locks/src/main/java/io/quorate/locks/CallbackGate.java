@@ -3,9 +3,11 @@ package io.quorate.locks;
 import io.quorate.internal.threads.ThreadJoiner;
 import io.quorate.internal.threads.Uninterrupted;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
 
 /**
  * Runs the callbacks of one watcher or observer, and none after it is closed. Closing waits for a
@@ -25,6 +27,7 @@ final class CallbackGate {
 
     private final CoordinatorConnection connection;
     private final String name;
+    private final CompletableFuture<String> failure = new CompletableFuture<>();
     private volatile Thread running;                     // both are set under this monitor
     private volatile boolean isClosed;
 
@@ -65,6 +68,19 @@ final class CallbackGate {
         } else if (gate.isOpen()) {
             SystemScheduler.logged(gate.name, part);
         }
+    }
+
+    /** Reports a failure to {@code onFailure} and {@link #failure}, as one last callback. */
+    void fail(final String reason, final Consumer<String> onFailure) {
+        run(() -> {
+            failure.complete(reason);
+            runPart(() -> onFailure.accept(reason));
+        });
+    }
+
+    /** See {@link Watch#failure}. */
+    CompletableFuture<String> failure() {
+        return failure.copy();
     }
 
     /** Lets no further callback begin. */

@@ -4,6 +4,9 @@ import java.nio.charset.StandardCharsets;
 
 /** A key that was put or removed, as a {@link Watcher} learns of it. */
 public final class Change {
+    /** Not 0, because a watcher that resumes from it has some keys already. */
+    static final long WITHIN_STATE = -1;
+
     private final byte[] key;
     private final byte[] bytes;
     private final long version;
@@ -41,7 +44,8 @@ public final class Change {
 
     /**
      * Returns this change's version, from which a later watch can resume. In a {@link State} only
-     * the last change has one; the others have 0, which restarts a watch from the whole state.
+     * the last change has one; the others have -1, from which a watch resumes as after missed
+     * changes.
      */
     public long version() {
         return version;

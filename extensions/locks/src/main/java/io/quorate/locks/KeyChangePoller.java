@@ -11,18 +11,22 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /**
  * Passes the changes of keys to a {@link Watcher}. It asks for those after its version, and asks
  * again only when the watcher has taken them, so it holds one reply at most. It needs no session.
  */
-final class KeyChangePoller implements Registration {
+final class KeyChangePoller implements Watch {
     /** Writers may outrun the reading of a state this often, and for this long, as in a burst. */
     private static final int OVERRUNS_MAX = 3;
     private static final long OVERRUN_NS = TimeUnit.SECONDS.toNanos(20);
     private static final String OVERRUN = "its keys change faster than this client can read them;"
             + " watch a longer prefix, or write less";
+    private static final String GAP = "it has missed changes, and cannot tell which keys of the"
+            + " earlier watch are gone; drop those keys and watch again without a version, or"
+            + " override Watcher.onState";
 
     private final CoordinatorConnection connection;
     private final WatchedKeys keys;
@@ -31,6 +35,8 @@ final class KeyChangePoller implements Registration {
     private final FeedSubscription subscription;
     /** The keys that the watcher has. */
     private final Set<byte[]> reported = new TreeSet<>(Arrays::compareUnsigned);
+    /** False if the watcher has keys of an earlier watch, and would keep them through a state. */
+    private final boolean takesState;
     private long version;                                        // 0: it needs the state
     private boolean hasBegun;                                    // the watcher was called
     private int overruns;                                        // since the last state
@@ -42,8 +48,18 @@ final class KeyChangePoller implements Registration {
         this.keys = keys;
         this.version = version;
         this.watcher = watcher;
+        takesState = version == 0 || overridesOnState(watcher);
         gate = new CallbackGate(connection, "the watcher of " + keys);
         subscription = new FeedSubscription(connection, keys);
+    }
+
+    private static boolean overridesOnState(final Watcher watcher) {
+        try {
+            return watcher.getClass().getMethod("onState", State.class)
+                    .getDeclaringClass() != Watcher.class;
+        } catch (final NoSuchMethodException e) {
+            throw new IllegalStateException(e);
+        }
     }
 
     void start() {
@@ -76,6 +92,8 @@ final class KeyChangePoller implements Registration {
         if (version == 0) {
             new WatchedKeysReader(connection, keys, this::isOpen, this::onState, this::onRefusal)
                     .start();
+        } else if (version == Change.WITHIN_STATE) {
+            onChangesLost();
         } else {
             connection.await(request(Opcode.CHANGES).withNumber(version),
                     response -> response.body().length > 0, this::isOpen, this::onChanges);
@@ -110,11 +128,12 @@ final class KeyChangePoller implements Registration {
         final int last = reported.size() + present.size() - 1;
         final List<Change> all = new ArrayList<>();
         for (final byte[] gone : reported) {
-            all.add(new Change(gone, null, all.size() == last ? stateVersion : 0));
+            all.add(new Change(gone, null,
+                    all.size() == last ? stateVersion : Change.WITHIN_STATE));
         }
         for (int i = 0; i < present.size(); i++) {
             all.add(new Change(names.get(i), present.get(i).value(),
-                    all.size() == last ? stateVersion : 0));
+                    all.size() == last ? stateVersion : Change.WITHIN_STATE));
         }
         final State state = new State(all.subList(reported.size(), all.size()),
                 all.subList(0, reported.size()), stateVersion);
@@ -136,6 +155,10 @@ final class KeyChangePoller implements Registration {
 
     /** Starts to read the state again. A watch that has begun outlasts any burst of writes. */
     private void onChangesLost() {
+        if (!takesState) {
+            fail(GAP);
+            return;
+        }
         if (version == 0 && countOverrun()) {
             if (!hasBegun) {
                 fail(OVERRUN);
@@ -156,9 +179,13 @@ final class KeyChangePoller implements Registration {
     }
 
     private void fail(final String reason) {
-        connection.deliver(() -> gate.run(
-                () -> watcher.onFailure("the watch of " + keys + " has ended: " + reason)),
-                this::close);
+        connection.deliver(() -> gate.fail("the watch of " + keys + " has ended: " + reason,
+                watcher::onFailure), this::close);
+    }
+
+    @Override
+    public CompletableFuture<String> failure() {
+        return gate.failure();
     }
 
     @Override

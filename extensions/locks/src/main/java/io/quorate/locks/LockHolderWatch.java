@@ -4,12 +4,12 @@ import io.quorate.internal.locks.protocol.CoordinatorRequest;
 import io.quorate.internal.locks.protocol.CoordinatorResponse;
 import io.quorate.internal.locks.protocol.Opcode;
 import io.quorate.internal.locks.protocol.ResponseStatus;
-import java.lang.System.Logger.Level;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 /** Tells an observer who holds a lock, whenever that differs from what it was told last. */
-final class LockHolderWatch implements Registration {
+final class LockHolderWatch implements Watch {
     /** A token that no lock has. */
     static final long UNKNOWN = -1;
 
@@ -42,12 +42,17 @@ final class LockHolderWatch implements Registration {
 
     private void onResponse(final CoordinatorResponse response) {
         if (response.status() != ResponseStatus.OK) {
-            SystemScheduler.LOGGER.log(Level.WARNING,
-                    "'" + name + "' is no longer observed: " + response.text());
+            final String reason = "'" + name + "' is no longer observed: " + response.text();
+            connection.deliver(() -> gate.fail(reason, connection.scheduler::warn), gate::close);
             return;
         }
         token = response.number();
         connection.deliver(() -> gate.run(() -> observer.accept(holderOf(response))), this::start);
+    }
+
+    @Override
+    public CompletableFuture<String> failure() {
+        return gate.failure();
     }
 
     @Override

@@ -210,7 +210,7 @@ public final class Session implements AutoCloseable {
      * each change. Calls come one at a time on another thread, and may skip a holder that came and
      * went.
      */
-    public Registration observe(final String name, final Consumer<Optional<Holder>> observer) {
+    public Watch observe(final String name, final Consumer<Optional<Holder>> observer) {
         final LockHolderWatch observation =
                 new LockHolderWatch(connection, checked(name), observer);
         return register(observation, observation::start);
@@ -220,35 +220,36 @@ public final class Session implements AutoCloseable {
      * Reports the current state of the keys with {@code prefix}, then each change, once and in
      * order.
      */
-    public Registration watch(final String prefix, final Watcher watcher) {
+    public Watch watch(final String prefix, final Watcher watcher) {
         return watch(prefix, 0, watcher);
     }
 
     /**
      * Resumes an earlier watch of {@code prefix}, reporting each change after {@code version}.
-     * Starts with the current state if those changes are no longer known or {@code version} is 0.
+     * Starts with the current state if {@code version} is 0. If changes are no longer known, the
+     * watch fails, unless the watcher overrides {@link Watcher#onState}.
      */
-    public Registration watch(final String prefix, final long version, final Watcher watcher) {
+    public Watch watch(final String prefix, final long version, final Watcher watcher) {
         return watch(LockNameValidator.watchedPrefix(prefix), version, watcher);
     }
 
-    private Registration watch(final WatchedKeys keys, final long version, final Watcher watcher) {
+    private Watch watch(final WatchedKeys keys, final long version, final Watcher watcher) {
         final KeyChangePoller watch = new KeyChangePoller(connection,
                 LockNameValidator.keysIn(store.shard(), keys), version, watcher);
         return register(watch, watch::start);
     }
 
     /** As {@link #watch(String, Watcher)}, for one key. */
-    public Registration watchKey(final String key, final Watcher watcher) {
+    public Watch watchKey(final String key, final Watcher watcher) {
         return watchKey(key, 0, watcher);
     }
 
     /** As {@link #watch(String, long, Watcher)}, for one key. */
-    public Registration watchKey(final String key, final long version, final Watcher watcher) {
+    public Watch watchKey(final String key, final long version, final Watcher watcher) {
         return watch(LockNameValidator.watchedKey(key), version, watcher);
     }
 
-    private Registration register(final Registration reader, final Runnable start) {
+    private Watch register(final Watch reader, final Runnable start) {
         synchronized (connection) {
             requireOpen();
             start.run();

@@ -33,12 +33,20 @@ final class SessionScope {
         return leader::close;
     }
 
-    Registration addReader(final Registration reader) {
+    Watch addReader(final Watch reader) {
         readers.add(reader);
-        return () -> {
-            reader.close();
-            synchronized (connection) {
-                readers.remove(reader);
+        return new Watch() {
+            @Override
+            public CompletableFuture<String> failure() {
+                return reader.failure();
+            }
+
+            @Override
+            public void close() {
+                reader.close();
+                synchronized (connection) {
+                    readers.remove(reader);
+                }
             }
         };
     }

@@ -253,22 +253,23 @@ public final class Store {
      * and lock requests that wait at the same time. Beyond that they take turns, so a change can
      * arrive several seconds late.
      */
-    public Registration watch(final String prefix, final Watcher watcher) {
+    public Watch watch(final String prefix, final Watcher watcher) {
         return watch(prefix, 0, watcher);
     }
 
     /**
      * Resumes an earlier watch of {@code prefix}, reporting each change after {@code version}.
-     * Starts with the current state if those changes are no longer known or {@code version} is 0.
+     * Starts with the current state if {@code version} is 0. If changes are no longer known, the
+     * watch fails, unless the watcher overrides {@link Watcher#onState}.
      *
      * <p>The members keep the changes for ten minutes after the earlier watch was closed, or until
      * watches of about 2,000 other prefixes have been closed. They keep 4 MiB of changes in all.
      */
-    public Registration watch(final String prefix, final long version, final Watcher watcher) {
+    public Watch watch(final String prefix, final long version, final Watcher watcher) {
         return watch(LockNameValidator.watchedPrefix(prefix), version, watcher);
     }
 
-    private Registration watch(final WatchedKeys keys, final long version, final Watcher watcher) {
+    private Watch watch(final WatchedKeys keys, final long version, final Watcher watcher) {
         LockNameValidator.keysIn(shard(), keys);
         final CoordinatorConnection connection =
                 new CoordinatorConnection(client, SystemScheduler.INSTANCE);
@@ -280,12 +281,12 @@ public final class Store {
     }
 
     /** As {@link #watch(String, Watcher)}, for one key. */
-    public Registration watchKey(final String key, final Watcher watcher) {
+    public Watch watchKey(final String key, final Watcher watcher) {
         return watchKey(key, 0, watcher);
     }
 
     /** As {@link #watch(String, long, Watcher)}, for one key. */
-    public Registration watchKey(final String key, final long version, final Watcher watcher) {
+    public Watch watchKey(final String key, final long version, final Watcher watcher) {
         return watch(LockNameValidator.watchedKey(key), version, watcher);
     }
 

@@ -45,11 +45,11 @@ final class DirectConnection extends CoordinatorConnection {
         time = (VirtualScheduler) scheduler;
     }
 
-    Registration watch(final String prefix, final Watcher watcher) {
+    Watch watch(final String prefix, final Watcher watcher) {
         return watch(prefix, 0, watcher);
     }
 
-    Registration watch(final String prefix, final long version, final Watcher watcher) {
+    Watch watch(final String prefix, final long version, final Watcher watcher) {
         final KeyChangePoller watch =
                 new KeyChangePoller(this, new WatchedKeys(prefix, true), version, watcher);
         watch.start();

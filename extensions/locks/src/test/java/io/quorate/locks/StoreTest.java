@@ -42,6 +42,19 @@ class StoreTest {
     }
 
     @Test
+    void watchesAndObserversShowTheirFailure() {
+        try (Session session = SessionTest.open(client, "anna")) {
+            final List<Watch> watches = List.of(store.watch("none/", _ -> {}),
+                    session.watchKey("none", _ -> {}), session.observe("none", _ -> {}));
+
+            client.close();
+
+            watches.forEach(watch -> assertTrue(
+                    watch.failure().join().endsWith(CoordinatorConnection.CLIENT_CLOSED)));
+        }
+    }
+
+    @Test
     void aKeyIsSetOnlyIfItIsAsExpected() {
         assertFalse(store.compareAndSet("a", "", "never"));
         assertTrue(store.putIfAbsent("a", ""));
