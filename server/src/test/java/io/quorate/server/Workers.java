@@ -72,7 +72,8 @@ final class Workers {
         } catch (final LockLostException | SessionLostException e) {
             // No progress. CheckedOwners checks whether the loss had a reason.
         } catch (final Throwable e) {
-            if (!isStopping || e instanceof AssertionError) {
+            final boolean hasTermEnded = e.getCause() instanceof InterruptedException;
+            if (!(isStopping || hasTermEnded) || e instanceof AssertionError) {
                 failure.compareAndSet(null, new AssertionError(name + ": " + e, e));
             }
         }

@@ -3,9 +3,9 @@ package io.quorate.locks;
 /**
  * What a process does while it leads; see {@link Session#lead}.
  *
- * <p>An exception is logged as a warning, except for {@link InterruptedException} and
- * {@link LockLostException}, which are the normal ways for a term to end. Calls of the
- * {@link Store} ignore interrupts, so during an outage one can block for the client's call timeout.
+ * <p>An exception is logged as a warning, except for the normal ways for a term to end: an
+ * {@link InterruptedException}, an interrupted call of the {@link Store}, and a
+ * {@link LockLostException}.
  *
  * <p>Closing the registration or the session waits for the leader to return. It waits for one
  * session timeout at most, because the leader might itself be waiting for the closing thread. It

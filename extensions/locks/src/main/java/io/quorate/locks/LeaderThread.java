@@ -64,8 +64,10 @@ final class LeaderThread implements LeadershipCampaign.Callbacks {
         } catch (final InterruptedException | LockLostException e) {
             // the usual ends of a term
         } catch (final Exception e) {
-            SystemScheduler.LOGGER.log(Level.WARNING, "the leader callback of '" + name + "' has"
-                    + " failed, so this process gives up leadership", e);
+            if (!(e.getCause() instanceof InterruptedException)) {
+                SystemScheduler.LOGGER.log(Level.WARNING, "the leader callback of '" + name
+                        + "' has failed, so this process gives up leadership", e);
+            }
         }
     }
 

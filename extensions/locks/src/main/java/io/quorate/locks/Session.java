@@ -11,6 +11,7 @@ import io.quorate.internal.locks.protocol.WatchedKeys;
 import io.quorate.security.Right;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -77,9 +78,15 @@ public final class Session implements AutoCloseable {
             lease.onEnd(() -> failure.complete(lease.endReason()));
             lease.open(() -> failure.complete(null));
         }
-        final String reason = failure.completeOnTimeout("for " + OPEN_SECONDS + " s, the cluster"
-                + " did not answer within half of the session timeout",
-                OPEN_SECONDS, TimeUnit.SECONDS).join();
+        final String reason;
+        try {
+            reason = InterruptibleWaits.forCall(() -> failure.completeOnTimeout("for "
+                    + OPEN_SECONDS + " s, the cluster did not answer within half of the session"
+                    + " timeout", OPEN_SECONDS, TimeUnit.SECONDS));
+        } catch (final CancellationException interrupted) {
+            close();
+            throw interrupted;
+        }
         if (reason != null) {
             final Right missing = connection.missingRight();
             close();

@@ -124,7 +124,8 @@ public final class SessionBuilder {
      *
      * @throws io.quorate.client.ClientException if the cluster does not answer
      * @throws IllegalStateException             if it has no {@link Coordinator}, is not upgraded,
-     *                                           or refuses the session
+     *                                           or refuses the session; a subclass if the thread
+     *                                           is interrupted, as for a {@link Store}
      * @throws UncheckedIOException              if the address to listen at cannot be used
      */
     public Session open() {
@@ -182,7 +183,7 @@ public final class SessionBuilder {
     }
 
     private String anyMember() {
-        return UninterruptibleWaits.forCall(client.members()).configuration().members().get(0)
+        return InterruptibleWaits.forCall(client::members).configuration().members().get(0)
                 .address();
     }
 }

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.quorate.client.ClientException;
 import io.quorate.client.QuorateClient;
 import io.quorate.internal.abilities.Shard;
+import io.quorate.internal.calls.CallKind;
 import io.quorate.internal.locks.protocol.CoordinatorRequest;
 import io.quorate.internal.locks.protocol.CoordinatorResponse;
 import io.quorate.internal.locks.protocol.Opcode;
@@ -26,6 +27,11 @@ import java.util.Optional;
  *
  * <p>Calls wait for the answer. They throw a {@link ClientException} as the
  * client does, and an {@link IllegalStateException} if the cluster has no coordinator.
+ *
+ * <p>An interrupt ends a call, and stays set. A write that was under way then throws an
+ * {@link io.quorate.client.InDoubtException}. Any other call has written nothing, and throws a
+ * {@link java.util.concurrent.CancellationException}. The cause of both is an
+ * {@link InterruptedException}.
  *
  * <p>With shards, a store has the keys of its client's shard, and lists and watches only those. The
  * members refuse a key or a lock of another shard, with the outcome {@link Outcome#REFUSED}.
@@ -348,9 +354,9 @@ public final class Store {
 
     CoordinatorResponse read(final CoordinatorRequest query) {
         try {
-            return CoordinatorConnection.decode(
-                    UninterruptibleWaits.forCall(client.calls().readUncopied(ReadLevel.LINEARIZABLE,
-                            query.encode())).bytes());
+            return CoordinatorConnection.decode(InterruptibleWaits.forCall(
+                    () -> client.calls().readUncopied(ReadLevel.LINEARIZABLE, query.encode()))
+                    .bytes());
         } catch (final ClientException e) {
             if (e.outcome() == Outcome.UNSUPPORTED) {
                 throw new IllegalStateException(CoordinatorConnection.NO_COORDINATOR, e);
@@ -363,8 +369,8 @@ public final class Store {
         client.calls().guard().check();         // first, so that a refused call writes nothing
         checkCoordinator();
         return CoordinatorConnection.decode(
-                UninterruptibleWaits.forCall(client.calls().submitUncopied(command.encode()))
-                        .bytes());
+                InterruptibleWaits.forCall(() -> client.calls().submitUncopied(command.encode()),
+                        () -> client.calls().inDoubt(CallKind.COMMAND)).bytes());
     }
 
     static byte[] bodyOf(final CoordinatorResponse response) {

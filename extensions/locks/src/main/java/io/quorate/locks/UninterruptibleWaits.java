@@ -4,7 +4,6 @@ import io.quorate.internal.threads.ThreadJoiner;
 import io.quorate.internal.threads.Uninterrupted;
 import io.quorate.internal.waits.WaitGuard;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
@@ -39,15 +38,6 @@ final class UninterruptibleWaits {
                 guard.check(() -> !thread.isAlive());
             }
             Uninterrupted.run(() -> LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(5)));
-        }
-    }
-
-    /** Waits for the result of a client call, and throws its failure unwrapped. */
-    static <T> T forCall(final CompletableFuture<T> call) {
-        try {
-            return call.join();
-        } catch (final CompletionException e) {
-            throw e.getCause() instanceof RuntimeException cause ? cause : e;
         }
     }
 }

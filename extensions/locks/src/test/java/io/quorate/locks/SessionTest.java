@@ -210,7 +210,8 @@ class SessionTest {
         final CompletableFuture<Boolean> isClosed = new CompletableFuture<>();
         anna.lead("once", term -> {
             anna.close();
-            isClosed.complete(!term.isValid() && store.holder("once").isPresent());
+            isClosed.complete(
+                    Thread.interrupted() && !term.isValid() && store.holder("once").isPresent());
         });
 
         assertTrue(isClosed.join());

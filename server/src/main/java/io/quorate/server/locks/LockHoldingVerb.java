@@ -23,6 +23,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Stack;
+import java.util.concurrent.CancellationException;
 import picocli.CommandLine.IParameterConsumer;
 import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
@@ -88,7 +89,7 @@ abstract class LockHoldingVerb extends ClientVerb {
                 Session session = Session.builder(client, owner == null ? usualOwner() : owner)
                         .timeout(timeout).withoutListener().onOpened(guard::setSession).open()) {
             return hold(client, session, child, out);
-        } catch (final InterruptedException e) {
+        } catch (final InterruptedException | CancellationException e) {
             return signals.exitCode();
         }
     }
