@@ -1,6 +1,7 @@
 package io.quorate.locks;
 
 import io.quorate.client.QuorateClient;
+import io.quorate.internal.calls.HeldCommands;
 import io.quorate.internal.locks.protocol.CoordinatorRequest;
 import io.quorate.internal.locks.protocol.CoordinatorResponse;
 import io.quorate.internal.locks.protocol.Opcode;
@@ -63,7 +64,7 @@ class CoordinatorConnection {
         if (request.op() == Opcode.KEEP_ALIVE || request.op() == Opcode.OPEN) {
             client.calls().submitUrgent(request.encode(), onReply);
         } else {                                 // a release must not overtake what its lock guards
-            client.submit(request.encode(), onReply);
+            HeldCommands.after(client.calls(), () -> client.submit(request.encode(), onReply));
         }
     }
 

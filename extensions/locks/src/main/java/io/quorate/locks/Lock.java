@@ -44,8 +44,9 @@ public final class Lock implements AutoCloseable {
     }
 
     /**
-     * Releases the lock, and waits up to three seconds for the cluster to confirm. A second call
-     * does nothing. A thread that the release needs, such as the client's, does not wait.
+     * Releases the lock after the commands that were submitted through its session's client, and
+     * waits up to three seconds for the cluster to confirm. A second call does nothing. A thread
+     * that the release needs, such as the client's, does not wait.
      *
      * @throws LockLostException if it was lost before, so another may have held it meanwhile
      */
