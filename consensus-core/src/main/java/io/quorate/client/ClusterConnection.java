@@ -50,7 +50,6 @@ final class ClusterConnection {
     private long announcedTerm;
     private long nowNs;
     private long progressNs;             // the target's last, or when something began to wait
-    private long servedNs;               // when it last answered a call, or said that it is busy
     private long oldestSentNs;           // of the unanswered requests, as of the last cycle
     private long arrivingNs;             // of the target's incomplete reply, likewise
     private long targetRound = 1;        // the round in which the target was chosen
@@ -60,7 +59,6 @@ final class ClusterConnection {
         this.settings = settings;
         this.nowNs = nowNs;
         progressNs = nowNs;
-        servedNs = nowNs - settings.responseNs();
         retryDelay = new RetryDelay(settings.pauseNs(), nowNs);
         members = channel instanceof NetworkChannel network ? network.members
                 : new MemberTable(settings, channel, nowNs);
@@ -111,9 +109,8 @@ final class ClusterConnection {
             members.followChannel();
         } finally {
             // Calls end in time even if the channel fails.
-            final boolean isServed = now - servedNs < settings.responseNs();
-            work += sessionless.expire(isServed, now);
-            waiting.expire(window.size(), isServed, now);
+            work += sessionless.expire(now);
+            waiting.expire(window.size(), now);
             window.expire(now);
             work += broadcasts.isEmpty() ? 0 : broadcasts.doWork(target);
         }
@@ -156,7 +153,8 @@ final class ClusterConnection {
         if (correlation == LeaderNotice.BUSY) {
             if (reply.leaderId() == target) {
                 progressNs = nowNs;
-                servedNs = nowNs;
+                waiting.onBusy(nowNs);
+                sessionless.dueReads.onBusy(nowNs);
             }
             sessionless.onRunning(reply.index(), nowNs + settings.responseNs());
             return;
@@ -201,16 +199,13 @@ final class ClusterConnection {
         }
         noteProgress(call.sentNs);
         members.onAlive(target);
-        if (outcome == Outcome.ANSWERED && call.kind == CallKind.READ) {
-            servedNs = nowNs;
-        }
         isAtFollower = outcome == Outcome.ANSWERED && reply.leaderId() != target;
         if (call.kind == CallKind.LEADER) {
             channel.learnMembers(target);        // the next request may cost it its leadership
         }
         final Outcome counted =
                 call.kind == CallKind.LEADER && isAtFollower ? Outcome.NOT_LEADER : outcome;
-        if (!sessionless.onReply(counted, reply)) {
+        if (!sessionless.onReply(counted, reply, nowNs)) {
             retryAfter(counted, reply);
         }
     }
@@ -274,8 +269,7 @@ final class ClusterConnection {
         noteProgress(call.sentNs);
         if (outcome == Outcome.COMMITTED || outcome == Outcome.ANSWER_TOO_LONG) {
             retryDelay.reset();
-            servedNs = nowNs;
-            waiting.pace.onAnswer();
+            waiting.onAnswer(nowNs);
             window.batchLimit.onAcknowledged(CommandRun.lengthOf(call.length));
             call.done(outcome, reply);
             window.removeAnswered();

@@ -38,12 +38,14 @@ final class SessionlessCalls {
             + " when callTimeout had passed; raise that, or make the query quicker")
             .getBytes(StandardCharsets.UTF_8));
 
+    /** The application's own reads. */
+    final WaitingCalls dueReads;
+
     private final ClientRequest request;
     private final Channel channel;
     private final boolean retriesOverload;
     private final int readsMax;
     private final long responseNs;
-    private final WaitingCalls dueReads;                         // the application's own
     private final Deque<Call> due = new ArrayDeque<>();          // all other calls
     private final Long2ObjectHashMap<Call> unanswered = new Long2ObjectHashMap<>();
     private final Long2ObjectHashMap<Call> earlier = new Long2ObjectHashMap<>();  // of reads
@@ -126,12 +128,12 @@ final class SessionlessCalls {
     }
 
     /** Completes the call that awaits the reply. Returns false if it will be resent instead. */
-    boolean onReply(final Outcome outcome, final ClientReply reply) {
+    boolean onReply(final Outcome outcome, final ClientReply reply, final long nowNs) {
         final Call call = unanswered.remove(reply.correlation());
         reads -= call.kind == CallKind.READ ? 1 : 0;
         if (call.kind == CallKind.READ && outcome == Outcome.ANSWERED) {     // refusals are short
             replyBytes = Math.max(reply.bodyLength(), replyBytes - replyBytes / DECAY);
-            dueReads.pace.onAnswer();
+            dueReads.onAnswer(nowNs);
         }
         if (call.isDone) {
             return true;
@@ -239,9 +241,9 @@ final class SessionlessCalls {
     }
 
     /** Fails the calls whose deadline has passed; returns how many. */
-    int expire(final boolean isServed, final long nowNs) {
+    int expire(final long nowNs) {
         final int before = size();
-        dueReads.expire(reads, isServed, nowNs);
+        dueReads.expire(reads, nowNs);
         if (before == 0 && earlier.isEmpty()) {
             return 0;
         }

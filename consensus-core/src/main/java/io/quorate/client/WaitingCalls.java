@@ -24,7 +24,8 @@ final class WaitingCalls {
     private final Deque<Call> urgent = new ArrayDeque<>();
     private final Deque<Call> ordinary = new ArrayDeque<>();
     private final long callNs;
-    private boolean isServed;                // the cluster works on this client's calls
+    private boolean isServed;                // the cluster has lately worked on such calls
+    private long servedNs;
 
     WaitingCalls(final long callNs) {
         this.callNs = callNs;
@@ -89,13 +90,21 @@ final class WaitingCalls {
         return urgent.size() + ordinary.size();
     }
 
-    /**
-     * Fails the calls that cannot be answered in time. Call it in each cycle.
-     *
-     * @param isServedNow whether the cluster works on this client's calls
-     */
-    void expire(final int underWay, final boolean isServedNow, final long nowNs) {
-        isServed = isServedNow;
+    /** Records that the cluster has answered a call of this kind. */
+    void onAnswer(final long nowNs) {
+        pace.onAnswer();
+        onBusy(nowNs);
+    }
+
+    /** Records that the cluster is at work, so that a call which waits does not lack a leader. */
+    void onBusy(final long nowNs) {
+        isServed = true;
+        servedNs = nowNs;
+    }
+
+    /** Fails the calls that cannot be answered in time. Call it in each cycle. */
+    void expire(final int underWay, final long nowNs) {
+        isServed &= nowNs - servedNs < callNs / 2;
         if (!isEmpty() && underWay > 0) {
             pace.onPressure(nowNs);
         }
@@ -103,27 +112,23 @@ final class WaitingCalls {
         for (int left = urgent.size(); left > 0; left--) {
             final Call call = urgent.remove();
             if (isOver(call, nowNs)) {
-                expire(call);
+                giveUp(call, Outcome.NOT_LEADER);
             } else {
                 urgent.add(call);
             }
         }
         while (!ordinary.isEmpty()
                 && (isOver(ordinary.element(), nowNs) || isLate(underWay, nowNs))) {
-            expire(ordinary.remove());
+            if (isServed) {
+                refuse(ordinary.remove());
+            } else {
+                giveUp(ordinary.remove(), Outcome.NOT_LEADER);
+            }
         }
     }
 
     private static boolean isOver(final Call call, final long nowNs) {
         return call.isDone || nowNs - call.deadlineNs >= 0;
-    }
-
-    private void expire(final Call call) {
-        if (isServed) {
-            refuse(call);
-        } else {
-            giveUp(call, Outcome.NOT_LEADER);
-        }
     }
 
     /** Fails all calls. */

@@ -2,6 +2,7 @@ package io.quorate.typed;
 
 import io.quorate.client.ClientException;
 import io.quorate.client.QuorateClient;
+import io.quorate.internal.calls.HeldCommands;
 import io.quorate.internal.waits.GuardedFuture;
 import io.quorate.node.Reply;
 import java.util.ArrayDeque;
@@ -58,6 +59,7 @@ final class InOrderSubmitter {
             queued = new Waiting(command, check);
             waiting.add(queued);
         }
+        HeldCommands.add(client.calls(), queued.sent);
         if (!isKnown) {
             releaseAfter(check);
         }

@@ -29,8 +29,8 @@ import java.util.function.UnaryOperator;
  * to its listed members, or connected to nodes in its own process, asks only those. If all report
  * the client's own types, it never checks that class again. You may notice these effects:
  * <ul>
- * <li>Typed commands wait while a check runs, so untyped ones, such as the release of a lock, can
- *     overtake them. A check has its own call timeout.
+ * <li>Typed commands wait while a check runs, so untyped ones can overtake them. The release of a
+ *     lock does not. A check has its own call timeout.
  * <li>The client waits for a silent member for two response timeouts, but at most for a quarter of
  *     the call timeout. It then stops waiting for that member for 20 response timeouts, or until it
  *     hears from it.

@@ -130,10 +130,11 @@ class SessionTest {
             final TypedClient typed = TypedClient.of(own, Codec.records());
             final Lock lock = session.lock("count");
             final Condition condition = lock.condition();
-            assertEquals(2, typed.submit(new Add(2), condition).join());
+            final var waitsForItsCheck = typed.submit(new Add(2), condition);
 
             lock.close();
 
+            assertEquals(2, waitsForItsCheck.join());
             assertInstanceOf(LockLostException.class, assertThrows(CompletionException.class,
                     () -> typed.submit(new Add(40), condition).join()).getCause());
             assertEquals(3, typed.submit(new Add(1)).join());
