@@ -58,7 +58,7 @@ groups:
           description: '"quorate client FILE status" shows which voter and why. Do not stop any other member.'
 
       - alert: QuorateMemberUnhealthy
-        expr: quorate_member_health > 0
+        expr: 0 < quorate_member_health < 4
         for: 5m
         labels:
           severity: warning
@@ -83,6 +83,14 @@ groups:
         annotations:
           summary: 'Member {{ $labels.member }} of {{ $labels.group }} refuses requests because of breaker.{{ $labels.breaker }}'
           description: 'docs/operate/repair.md#overload explains each circuit breaker.'
+
+      - alert: QuorateMembersDisagree
+        expr: quorate_divergence > 0
+        labels:
+          severity: critical
+        annotations:
+          summary: 'Member {{ $labels.member }} of {{ $labels.group }} has executed the log differently from others'
+          description: 'Keep all directories, and read docs/operate/repair.md#members-disagree.'
 
       - alert: QuorateDiskDamagesData
         expr: quorate_damage_total{place!="received"} > 0 or quorate_repairing > 0 or quorate_repairs_total > 0

@@ -30,6 +30,7 @@ final class RestorePlan {
     private final BackupIndex index;
     private final String name;
     private final long tokenFloor;
+    private final boolean isNamed;
 
     /**
      * @param name null for a random identity
@@ -41,6 +42,7 @@ final class RestorePlan {
         require(!members.isEmpty(), "no members were specified; pass the configuration of each"
                 + " member to restore");
         this.index = index;
+        isNamed = name != null;
         this.name = name == null ? UUID.randomUUID().toString() : name;
         final Set<Integer> missing = new TreeSet<>();
         members.get(0).members().forEach(peer -> missing.add(peer.id()));
@@ -89,6 +91,6 @@ final class RestorePlan {
                 + (tokenFloor == 0 ? "" : "/" + tokenFloor);
         return new BackupRestoreBootstrap(raft,
                 UUID.nameUUIDFromBytes(all.getBytes(UTF_8)).getLeastSignificantBits() >>> 1,
-                TokenFloor.toMs(tokenFloor));
+                TokenFloor.toMs(tokenFloor), isNamed ? ThreadLocalRandom.current().nextLong() : 0);
     }
 }

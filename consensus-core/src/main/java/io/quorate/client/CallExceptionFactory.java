@@ -19,8 +19,7 @@ record CallExceptionFactory(CallKind kind, Reply reply, MemberTable asked, int t
      */
     ClientException exception(final boolean isClosed) {
         return switch (outcome(isClosed)) {
-            case NOT_LEADER -> asked.hasAnyAnswered() ? new NoLeaderException(kind, asked)
-                    : new NobodyAnsweredException(kind, asked);
+            case NOT_LEADER -> unanswered(kind, asked);
             case INDETERMINATE -> new InDoubtException(kind, asked);
             case OVERLOADED -> new OverloadedException(reply.overload(),
                     reply.index() == Call.OF_CLIENT ? "this client has more calls than the cluster"
@@ -34,6 +33,14 @@ record CallExceptionFactory(CallKind kind, Reply reply, MemberTable asked, int t
                     "the client is closed, and the " + kind + " was not executed");
             default -> new ClientException(reply.outcome(), explanation() + where());
         };
+    }
+
+    /** Creates the exception for a call that has found no leader. */
+    static ClientException unanswered(final CallKind kind, final MemberTable asked) {
+        final String conflict = asked.choice.conflict();
+        return conflict != null ? new SeveralClustersException(conflict)
+                : asked.hasAnyAnswered() ? new NoLeaderException(kind, asked)
+                : new NobodyAnsweredException(kind, asked);
     }
 
     /**

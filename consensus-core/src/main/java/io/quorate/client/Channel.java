@@ -64,12 +64,6 @@ public interface Channel extends Wakeable, AutoCloseable {
     void forgetRestart(int member);
 
     /**
-     * Returns the id of a member that answers for a different cluster, and whose replies are
-     * dropped; 0 if there is none.
-     */
-    int foreignMember();
-
-    /**
      * Returns the members that can be asked now, with their addresses; an empty map means the
      * configured members. The same object is returned until they change. Any thread may call it.
      */

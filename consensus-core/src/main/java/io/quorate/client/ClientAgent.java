@@ -8,10 +8,12 @@ import io.quorate.internal.waits.GuardedFuture;
 import io.quorate.internal.waits.WaitGuard;
 import io.quorate.node.Outcome;
 import io.quorate.node.Reply;
+import io.quorate.port.TransportFactory.Peer;
 import io.quorate.raft.Configuration;
 import io.quorate.wire.ClientReply;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -305,8 +307,7 @@ final class ClientAgent implements Agent, ClientCalls {
 
     @Override
     public RuntimeException unanswered(final CallKind kind) {
-        return members.hasAnyAnswered() ? new NoLeaderException(kind, members)
-                : new NobodyAnsweredException(kind, members);
+        return CallExceptionFactory.unanswered(kind, members);
     }
 
     @Override
@@ -354,12 +355,11 @@ final class ClientAgent implements Agent, ClientCalls {
     }
 
     @Override
-    public String nameOf(final int member) {
-        return members.name(member);
+    public List<Peer> answering() {
+        return members.answering();
     }
 
-    @Override
-    public long workedNs() {
+    private long workedNs() {
         return workedNs.getOpaque();
     }
 

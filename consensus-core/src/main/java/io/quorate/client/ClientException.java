@@ -12,7 +12,8 @@ import io.quorate.node.Outcome;
  * belong to an earlier call.
  */
 public sealed class ClientException extends RuntimeException permits NoLeaderException,
-        NobodyAnsweredException, OverloadedException, InDoubtException, QueryFailedException,
+        NobodyAnsweredException, OverloadedException,
+        SeveralClustersException, InDoubtException, QueryFailedException,
         ReplyTooLongException, NotAllowedException, MissingRightException {
     private static final long serialVersionUID = 1L;
 

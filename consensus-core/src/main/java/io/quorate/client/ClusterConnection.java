@@ -114,6 +114,11 @@ final class ClusterConnection {
             window.expire(now);
             work += broadcasts.isEmpty() ? 0 : broadcasts.doWork(target);
         }
+        if (members.choice.conflict() != null) {
+            window.giveUp(Outcome.NOT_LEADER);
+            waiting.giveUp(Outcome.NOT_LEADER);
+            sessionless.giveUp(Outcome.NOT_LEADER);
+        }
         if (members.find(target) == null) {
             switchTo(members.choose(0, target, 0));
         }
@@ -471,7 +476,7 @@ final class ClusterConnection {
         }
         window.giveUp(Outcome.STOPPED);
         waiting.giveUp(Outcome.STOPPED);
-        sessionless.close();
+        sessionless.giveUp(Outcome.STOPPED);
         broadcasts.close();
         channel.close();
     }

@@ -39,11 +39,6 @@ public abstract class InMemoryChannel implements Channel {
     }
 
     @Override
-    public int foreignMember() {
-        return 0;
-    }
-
-    @Override
     public Map<Integer, String> members() {
         return Map.of();
     }

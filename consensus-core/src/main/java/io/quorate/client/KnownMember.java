@@ -1,5 +1,8 @@
 package io.quorate.client;
 
+import io.quorate.internal.frames.History;
+import io.quorate.raft.Configuration;
+
 /** One row of the {@link MemberTable}: all that a client knows of one member. */
 final class KnownMember {
     final int id;
@@ -12,16 +15,18 @@ final class KnownMember {
 
     // ---- what the network has shown; NetworkChannel and MemberListPoller write it ----
     long messages;
-    long cluster;                        // the identity in its newest message; 0 if unknown
+    volatile History history;            // in its newest message; null if unknown or outdated
+    Configuration list = Configuration.EMPTY;    // its members, until the client has chosen
+    boolean isRefusing;                  // connections; likewise
     int incarnation;                     // of its process; 0 before its first message
     int breaks;                          // of connections to it
     boolean hasEnded;                    // its process
     boolean hasLostRequests;             // with a connection or a process, and is to be reported
     boolean hasTurnedAway;               // a request, as a member of another cluster; likewise
-    boolean isLeftOut;                   // its newest message is of a history that was replaced
     long pollDueNs;
     boolean isAsked;                     // by a poll, since askedNs, and has sent nothing since
     long askedNs;
+    boolean isPolled;                    // before its first request
     int failedTries;                     // of addresses
 
     // ---- how it has served this client; MemberTable writes it ----
@@ -51,6 +56,11 @@ final class KnownMember {
         isAnswering = true;
         isAsked = false;
         failedTries = 0;
+    }
+
+    /** Whether it has never answered, and has not had so much time for that. */
+    boolean isAwaited(final long nowNs, final long waitNs) {
+        return messages == 0 && (!isAsked || nowNs - askedNs < waitNs);
     }
 
     void tryOtherAddress() {

@@ -1,5 +1,6 @@
 package io.quorate.client;
 
+import io.quorate.internal.frames.History;
 import io.quorate.internal.messages.LeaderNotice;
 import io.quorate.node.Outcome;
 import io.quorate.port.ClientTransport;
@@ -34,7 +35,6 @@ final class MemberListPoller {
     private final long responseNs;
     private final Learning learning;
     private final ClientRequest request = ClientRequest.allocated();
-    private Configuration newest = Configuration.EMPTY;
     private long configurationIndex;
     private long tendedNs;
 
@@ -63,6 +63,7 @@ final class MemberListPoller {
 
     /** Puts off the first polls, which become possible with the first answer. */
     void begin() {
+        tendedNs = members.nowNs;
         members.all.forEach(member -> member.pollDueNs = members.nowNs + DELAY_NS);
     }
 
@@ -83,10 +84,12 @@ final class MemberListPoller {
     /**
      * Sends the polls that are due. Call it in each cycle, once a member has answered.
      *
-     * @param cluster its identity; 0 while a new cluster has none, and then only members that have
-     *                answered are asked, as another cluster must not be the first to name its own
+     * @param isChoosing whether the {@link ClusterChoice} waits for answers. Otherwise, while a new
+     *                   cluster has no identity, only members that have answered are asked, as
+     *                   another cluster must not be the first to name its own
      */
-    void tend(final long cluster) {
+    void tend(final History believed, final boolean isChoosing) {
+        request.history(believed, believed.cluster() != 0);
         final long cycleNs = members.nowNs - tendedNs;
         tendedNs = members.nowNs;
         for (int i = 0; i < members.all.size(); i++) {
@@ -97,8 +100,7 @@ final class MemberListPoller {
                 members.publish();
                 askNow(member);                  // in the next cycle, when the transport knows
             } else if (members.nowNs - member.pollDueNs >= 0
-                    && (cluster != 0 || member.incarnation != 0)) {
-                request.cluster(cluster, cluster != 0);
+                    && (isChoosing || believed.cluster() != 0 || member.incarnation != 0)) {
                 poll(member);
             }
         }
@@ -110,8 +112,14 @@ final class MemberListPoller {
                 > responseNs << Math.min(member.failedTries / 2, DOUBLINGS_MAX);
     }
 
-    /** A poll without an answer is repeated, ever more seldom. */
-    private void poll(final KnownMember member) {
+    /** Polls a member before its first request; returns false if that is not possible yet. */
+    boolean pollOnce(final KnownMember member) {
+        member.isPolled = member.isPolled || member.messages > 0 || poll(member);
+        return member.isPolled;
+    }
+
+    /** A poll without an answer is repeated, ever more seldom. Returns whether it was sent. */
+    private boolean poll(final KnownMember member) {
         if (!member.isAsked) {
             member.isAsked = true;
             member.isAnswering = false;
@@ -121,6 +129,7 @@ final class MemberListPoller {
                 transport.connect(member.id) && transport.send(member.id, request, NOTHING, 0, 0);
         member.pollDueNs = members.nowNs + (isSent
                 ? Math.min(PERIOD_NS, DELAY_NS + members.nowNs - member.askedNs) : CONNECTING_NS);
+        return isSent;
     }
 
     // ---- learning -------------------------------------------------------------------------------
@@ -137,7 +146,7 @@ final class MemberListPoller {
             onEmptyMember(reply);
         } else if (isNews && reply.index() > 0 && reply.outcome() == Outcome.ANSWERED.code()) {
             configurationIndex = reply.index();
-            newest = configurationIn(reply);
+            final Configuration newest = configurationIn(reply);
             voterCount = votersOf(newest);
             if (learning != Learning.NOTHING) {
                 follow(newest);
@@ -185,6 +194,15 @@ final class MemberListPoller {
         }
     }
 
+    /** Learns of a member that answers at another's address, so that its next answer counts. */
+    void onStranger(final KnownMember sender) {
+        final Configuration.Member listed = sender.list.member(sender.id);
+        if (learning != Learning.NOTHING && listed != null && members.find(sender.id) == null) {
+            members.learn(sender.id, listed.address());
+            members.publish();
+        }
+    }
+
     /** Learns of a member that the transport reaches without an address; 0 for none. */
     void onUnlisted(final int id) {
         if (id != 0 && learning != Learning.NOTHING && members.find(id) == null) {
@@ -196,15 +214,7 @@ final class MemberListPoller {
     /** Lets the next list count, however old it is, because the last one was another cluster's. */
     void onOtherCluster() {
         configurationIndex = 0;
-        newest = Configuration.EMPTY;
         askSoon();
-    }
-
-    /** Whether the list has this member at the address in use, whatever its count of recoveries. */
-    boolean vouchesFor(final KnownMember member, final int itsRecoveries) {
-        final Configuration.Member listed = newest.member(member.id);
-        return listed != null && !newest.overrules(member.id, itsRecoveries)
-                && (listed.address().isEmpty() || listed.address().equals(member.address));
     }
 
     /** Whether a member has sent its list, or none is wanted. */

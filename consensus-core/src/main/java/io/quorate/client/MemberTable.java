@@ -1,6 +1,8 @@
 package io.quorate.client;
 
+import io.quorate.internal.frames.History;
 import io.quorate.node.Outcome;
+import io.quorate.port.TransportFactory.Peer;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
@@ -29,6 +31,9 @@ final class MemberTable {
     final List<KnownMember> all = new CopyOnWriteArrayList<>();
     /** When the client's present cycle began. */
     long nowNs;
+    /** Where calls go. Once a history is believed, only a later one can replace it. */
+    volatile ClusterChoice choice = ClusterChoice.OPEN;
+
     private final ClientSettings settings;
     private final Channel channel;
     private volatile Map<Integer, String> addresses;
@@ -233,7 +238,22 @@ final class MemberTable {
     }
 
     boolean hearsOnlyAnotherCluster() {
-        return channel.foreignMember() != 0 && !hasAnyAnswered();
+        return !hasAnyAnswered()
+                && all.stream().anyMatch(member -> relationOf(member) == History.Relation.FOREIGN);
+    }
+
+    /** Returns what a member's history is to the believed one. */
+    History.Relation relationOf(final KnownMember member) {
+        final History believed = choice.believed();
+        final History its = member.history;
+        return believed == null || its == null ? History.Relation.SAME : its.relationTo(believed);
+    }
+
+    /** Returns the members that have answered for the believed history. Any thread. */
+    List<Peer> answering() {
+        return all.stream().filter(member -> member.history != null
+                && relationOf(member) == History.Relation.SAME)
+                .map(member -> new Peer(member.id, addresses.getOrDefault(member.id, ""))).toList();
     }
 
     /** Returns the member's id and address, and where its requests really go. */
@@ -249,10 +269,13 @@ final class MemberTable {
     public String toString() {
         final StringJoiner text = new StringJoiner(", ", "asked: ", "");
         for (final KnownMember member : all) {
-            final String last = member.isLeftOut ? "has its data from before \"quorate recover\""
-                    : member.id != channel.foreignMember() ? member.said
-                    : "is skipped because it belongs to another cluster with the same cluster.id:"
-                            + " check its address";
+            final String last = switch (relationOf(member)) {
+                case SAME, REPLACES -> member.said;
+                case REPLACED -> "has its data from before \"quorate recover\"";
+                case RIVAL -> "is skipped because another \"quorate recover\" has kept it";
+                case FOREIGN -> "is skipped because it belongs to another cluster with the same"
+                        + " cluster.id: check its address";
+            };
             text.add(name(member.id) + (last.isEmpty() ? "" : ", which " + last));
         }
         return text.toString();

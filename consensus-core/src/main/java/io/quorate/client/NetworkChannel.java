@@ -1,6 +1,7 @@
 package io.quorate.client;
 
 import io.quorate.client.MemberListPoller.Learning;
+import io.quorate.internal.frames.History;
 import io.quorate.internal.frames.MessageType;
 import io.quorate.internal.messages.ClientReplies;
 import io.quorate.internal.messages.LeaderNotice;
@@ -24,10 +25,9 @@ import org.agrona.DirectBuffer;
  * Connects a client to the members over a network, and writes what it sees of them into the
  * client's {@link MemberTable}. It drops what is not a valid reply of this cluster.
  *
- * <p>Two clusters may by mistake have the same {@code cluster.id} and share an address. The first
- * that answers is the client's, and stays so once it has named a leader. Until then nothing was
- * executed, so the client changes to a cluster for which most of the members answer. Within its
- * cluster it changes at any time to a history that has replaced the one it knows, and never back.
+ * <p>A new client polls a member before its first request, so the {@link ClusterChoice} usually
+ * costs no round trip. If that one answer does not decide, it polls all members, and sends and
+ * believes nothing else meanwhile. Later it changes only to a history that replaces its own.
  */
 final class NetworkChannel implements Channel {
     private static final int LIMIT = 256;
@@ -38,19 +38,17 @@ final class NetworkChannel implements Channel {
     private final Liveness links;
     private final Runnable endKeyWatch;
     private final Liveness.LostHandler onLost = this::onLost;
-    private final long clusterId;
+    private final ClientSettings settings;
     private final MemberListPoller poller;
-    private final FirstAnswerCheck check;
     private final ClientReplies replies = new ClientReplies();
     private final ClientReply reply = new ClientReply();
     private final Transport.FrameHandler onFrame = this::onFrame;
     private Map<Integer, String> connected;      // the members that the transport knows
     private ReplyHandler handler;
-    private volatile long cluster;               // its identity; 0 until a member has told it
-    private int recoveries;                      // of its newest history
     private int leader;                          // the newest that was named; 0 before the first
     private long change = LeaderNotice.POLL;     // the correlation of the newest change of members
     private boolean hasAnswer;
+    private boolean isChoosing;                  // a member has named a cluster, but not decided
 
     /**
      * Creates a channel that keeps a connection to each member.
@@ -61,11 +59,10 @@ final class NetworkChannel implements Channel {
             final ClientSettings settings, final Learning learning, final long nowNs) {
         this.transport = transport;
         this.links = links;
-        clusterId = settings.clusterId();
+        this.settings = settings;
         members = new MemberTable(settings, this, nowNs);
         connected = members.addresses();
         poller = new MemberListPoller(transport, settings, members, learning);
-        check = new FirstAnswerCheck(transport, settings);
         links.wakeBy(transport::wake);
         endKeyWatch = keyring.watch((_, _) -> null);
     }
@@ -78,14 +75,27 @@ final class NetworkChannel implements Channel {
     public boolean send(final int member, final ClientRequest request, final DirectBuffer body,
             final int offset, final int length) {
         if (isSentOnce(request.kind()) && members.find(member).hasTwoAddresses()
-                && !isAnswering(member) || !check.allows(member, !isSentOnce(request.kind()))) {
+                && !isAnswering(member) || !mayAsk(members.find(member), request.kind())) {
             return false;
         }
         if (request.kind() == ClientRequest.CHANGE) {
             change = request.correlation();
         }
-        request.cluster(cluster, cluster != 0);
+        request.history(believed(), believed().cluster() != 0);
         return transport.send(member, request, body, offset, length);
+    }
+
+    private History believed() {
+        final History believed = members.choice.believed();
+        return believed == null ? History.UNKNOWN : believed;
+    }
+
+    /** A request that is not safe to repeat waits for the answer to the poll. */
+    private boolean mayAsk(final KnownMember member, final int kind) {
+        if (members.choice.believed() != null || settings.members().size() < 2) {
+            return true;
+        }
+        return !isChoosing && poller.pollOnce(member) && (member.messages > 0 || !isSentOnce(kind));
     }
 
     private static boolean isSentOnce(final int kind) {
@@ -98,19 +108,47 @@ final class NetworkChannel implements Channel {
         handler = replyHandler;
         final int work = transport.poll(onFrame, LIMIT) + links.poll(onLost);
         noticeBreaks();
-        if (check.isInDoubt()) {
-            members.all.forEach(member -> check.ask(member.id));
-            if (check.endsDoubt(areAllHeard(), members.nowNs)) {
-                members.all.forEach(member -> member.hasLostRequests = true);
-            }
-        }
         poller.onUnlisted(transport.unlistedMember());
         followMembers();
         if (hasAnswer) {
-            poller.tend(cluster);
+            poller.tend(believed(), isChoosing);
             followMembers();
         }
+        if (isChoosing) {
+            chooseAgain();
+        }
         return work;
+    }
+
+    /** A member that has fallen silent no longer counts, so that stopping it ends a conflict. */
+    private void chooseAgain() {
+        for (final KnownMember member : members.all) {
+            member.isRefusing = transport.isRefusedBy(member.id);
+            if (member.isAsked && members.nowNs - member.askedNs > settings.responseNs()) {
+                member.history = null;
+            }
+        }
+        choose();
+    }
+
+    private void choose() {
+        members.choice = ClusterChoice.of(members, settings);
+        final boolean wasChoosing = isChoosing;
+        isChoosing = members.choice.believed() == null;
+        if (isChoosing && !wasChoosing) {
+            members.all.forEach(poller::askNow);
+        } else if (wasChoosing && !isChoosing) {
+            members.all.forEach(member -> member.hasLostRequests = true);
+            onBelieved();
+        }
+    }
+
+    private void onBelieved() {
+        poller.onOtherCluster();
+        for (final KnownMember member : members.all) {
+            member.hasTurnedAway = members.relationOf(member) != History.Relation.SAME;
+            members.onAlive(member.id);
+        }
     }
 
     private void onLost(final int id) {
@@ -135,8 +173,8 @@ final class NetworkChannel implements Channel {
     /** A member forgets a client with its connection, just as it does when it restarts. */
     private void onForgottenBy(final KnownMember member) {
         member.hasLostRequests = true;
+        member.isPolled = false;
         poller.askNow(member);
-        check.forget(member.id);
     }
 
     /** Tells transport and links of members that are new, have moved or have left. */
@@ -155,7 +193,7 @@ final class NetworkChannel implements Channel {
     // ---- replies --------------------------------------------------------------------------------
 
     private void onFrame(final DirectBuffer buffer, final int offset, final int length) {
-        if (Message.validate(buffer, offset, length, clusterId) != Message.Validity.SOUND
+        if (Message.validate(buffer, offset, length, settings.clusterId()) != Message.Validity.SOUND
                 || Message.typeOf(buffer, offset) != MessageType.CLIENT_REPLIES) {
             return;
         }
@@ -166,11 +204,17 @@ final class NetworkChannel implements Channel {
         if (!replies.isSound() || !replies.has(replies.first())) {
             return;
         }
-        replies.read(replies.first(), 0, reply);
-        if (check.onReply(reply, members.nowNs) && replies.isIdentityCommitted()) {
-            adopt(replies.clusterIdentity());
+        if (replies.isIdentityCommitted()
+                && (sender.history == null || !replies.has(sender.history))) {
+            sender.history = replies.history();
+        } else if (!replies.isIdentityCommitted()) {
+            sender.history = null;
         }
-        if (!isOwn(sender)) {
+        if (members.choice.believed() == null) {
+            onMessage(sender);
+            onFirstAnswers(sender);
+        }
+        if (isChoosing || !isOwn(sender)) {
             return;
         }
         onMessage(sender);
@@ -182,45 +226,34 @@ final class NetworkChannel implements Channel {
         }
     }
 
-    /** Whether the message comes from this client's cluster, which it may decide. */
+    /**
+     * Takes a message into the choice. There is none to make with one address, or if a new cluster
+     * has served this client before it had an identity.
+     */
+    private void onFirstAnswers(final KnownMember sender) {
+        if (sender.history == null) {
+            return;
+        } else if (!isChoosing && (leader != 0 || settings.members().size() < 2)) {
+            members.choice = new ClusterChoice(sender.history, null);
+            return;
+        }
+        replies.read(replies.first(), 0, reply);
+        if (reply.correlation() == LeaderNotice.POLL
+                && reply.outcome() == Outcome.ANSWERED.code()) {
+            sender.list = MemberListPoller.configurationIn(reply);
+            poller.onStranger(sender);
+        }
+        choose();
+    }
+
+    /** Whether a member speaks for the believed history, or for one that replaces it. */
     private boolean isOwn(final KnownMember sender) {
-        if (!replies.isIdentityCommitted()) {
-            return true;
+        if (members.relationOf(sender) == History.Relation.REPLACES) {
+            members.choice = new ClusterChoice(sender.history, null);
+            onBelieved();
         }
-        sender.cluster = replies.clusterIdentity();
-        if (cluster == 0) {
-            cluster = sender.cluster;
-        } else if (sender.cluster != cluster && leader == 0 && isOfMostMembers(sender.cluster)) {
-            adopt(sender.cluster);
-        }
-        if (sender.cluster == cluster && replies.recoveries() > recoveries) {
-            adopt(cluster);
-        }
-        sender.isLeftOut = sender.cluster == cluster && replies.recoveries() < recoveries
-                && !poller.vouchesFor(sender, replies.recoveries());
-        sender.hasTurnedAway = sender.cluster != cluster || sender.isLeftOut;
+        sender.hasTurnedAway = members.relationOf(sender) != History.Relation.SAME;
         return !sender.hasTurnedAway;
-    }
-
-    /** Changes to the cluster and the history of the message that is being read. */
-    private void adopt(final long identity) {
-        recoveries = Math.max(identity == cluster ? recoveries : 0, replies.recoveries());
-        cluster = identity;
-        poller.onOtherCluster();
-        for (final KnownMember member : members.all) {
-            member.hasTurnedAway = member.id != replies.from() && leader != 0;
-            members.onAlive(member.id);
-        }
-    }
-
-    private boolean areAllHeard() {
-        return members.all.stream().allMatch(member -> member.cluster != 0 || member.messages > 0
-                || member.failures > 0 || !check.isPoor() && transport.isRefusedBy(member.id));
-    }
-
-    private boolean isOfMostMembers(final long identity) {
-        return 2 * members.all.stream().filter(member -> member.cluster == identity).count()
-                > members.all.size();
     }
 
     private void onMessage(final KnownMember sender) {
@@ -239,9 +272,6 @@ final class NetworkChannel implements Channel {
     }
 
     private void onReply(final KnownMember sender) {
-        if (check.isInDoubt() || reply.correlation() == FirstAnswerCheck.CORRELATION) {
-            return;
-        }
         if (reply.leaderId() != leader && reply.leaderId() != 0) {
             leader = reply.leaderId();
             poller.askSoon();
@@ -297,16 +327,9 @@ final class NetworkChannel implements Channel {
     @Override
     public void forgetRestart(final int id) {
         final KnownMember member = members.find(id);
-        check.forget(id);
+        member.isPolled = false;
         member.hasLostRequests = false;
         member.hasEnded = member.hasEnded && !links.isWatching(id);
-    }
-
-    @Override
-    public int foreignMember() {
-        return members.all.stream()
-                .filter(member -> member.cluster != 0 && member.cluster != cluster)
-                .mapToInt(member -> member.id).findFirst().orElse(0);
     }
 
     @Override
@@ -341,7 +364,7 @@ final class NetworkChannel implements Channel {
 
     /** Any thread: the members to which calls can go. */
     Destination destination() {
-        return new Destination(clusterId, cluster, members());
+        return new Destination(settings.clusterId(), believed().cluster(), members());
     }
 
     // ---- the transport --------------------------------------------------------------------------

@@ -15,13 +15,4 @@ public final class NoLeaderException extends ClientException {
                 + ", and nothing was executed; " + asked
                 + ". Check the members' status: a majority of them must be running");
     }
-
-    /**
-     * Creates it with its whole explanation.
-     *
-     * @hidden
-     */
-    public NoLeaderException(final String explanation) {
-        super(Outcome.NOT_LEADER, explanation);
-    }
 }

@@ -281,8 +281,9 @@ final class SessionlessCalls {
         return isOver;
     }
 
-    /** Fails all calls, as the client is closed. */
-    void close() {
+    /** Fails all calls. */
+    void giveUp(final Outcome ifNotExecuted) {
+        reads = 0;
         final List<Call> all = new ArrayList<>(due);
         all.addAll(unanswered.values());
         all.addAll(runningUntilNs.keySet());
@@ -290,8 +291,8 @@ final class SessionlessCalls {
         runningUntilNs.clear();
         earlier.clear();
         due.clear();
-        dueReads.giveUp(Outcome.STOPPED);
+        dueReads.giveUp(ifNotExecuted);
         unanswered.clear();
-        all.forEach(call -> call.giveUp(Outcome.STOPPED));
+        all.forEach(call -> call.giveUp(ifNotExecuted));
     }
 }

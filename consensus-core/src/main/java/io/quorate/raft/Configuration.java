@@ -2,6 +2,7 @@ package io.quorate.raft;
 
 import static java.nio.ByteOrder.LITTLE_ENDIAN;
 
+import io.quorate.internal.frames.History;
 import io.quorate.internal.frames.UpgradeEntry;
 import io.quorate.wire.Message;
 import java.nio.charset.StandardCharsets;
@@ -30,7 +31,8 @@ import org.agrona.concurrent.UnsafeBuffer;
  *                                       second byte counts its wire versions beyond 5
  *                                  16 = a restore's floor of tokens comes last, 8 bytes
  *                                  32 = in a reply to a client: all members follow the leader
- *                                  bits 16 to 23 count the {@link #recoveries}
+ *                                  bits 16 to 23 count the recoveries of its {@link #history}
+ *                                  bits 24 to 30 mark the survivors of the last one
  *                                  bit 31 = all members have known that count since the last
  *  0        4      5      6        8                16       20       24
  *  +--------+------+------+--------+----------------+--------+--------+------------------+
@@ -78,9 +80,9 @@ public final class Configuration {
     private static final int FLOORED = 16;
     private static final int COMPLETE = 32;
     private static final int RECOVERIES_SHIFT = 16;
-    private static final int RECOVERIES_MAX = 255;
+    private static final int SURVIVORS_SHIFT = 24;
     private static final int ALL_COUNT = 1 << 31;
-    private static final int HISTORY = RECOVERIES_MAX << RECOVERIES_SHIFT | ALL_COUNT;
+    private static final int HISTORY = -1 << RECOVERIES_SHIFT;
 
     /**
      * One member.
@@ -345,29 +347,32 @@ public final class Configuration {
      * @hidden
      */
     public Configuration replacing(final Configuration before) {
+        final History next = before.history().after(members.stream().map(Member::id).toList());
         return new Configuration(members, isForced, before.clusterIdentity,
                 before.isClusterIdentityCommitted, 0, ALL_COUNT
-                        | Math.min(before.recoveries() + 1, RECOVERIES_MAX) << RECOVERIES_SHIFT);
+                        | next.recoveries() << RECOVERIES_SHIFT
+                        | next.survivors() << SURVIVORS_SHIFT);
     }
 
     /**
-     * How often {@code recover --members} has replaced this cluster's history. With the cluster's
-     * identity it names a history, which replaces all with a lower count. It stops at 255.
+     * Returns the cluster and the history of the log that has this configuration.
      *
      * @hidden
      */
-    public int recoveries() {
-        return history >> RECOVERIES_SHIFT & RECOVERIES_MAX;
+    @SuppressWarnings("exports")
+    public History history() {
+        return new History(clusterIdentity, history >> RECOVERIES_SHIFT & 0xFF,
+                history >> SURVIVORS_SHIFT & (1 << History.SURVIVOR_BITS) - 1);
     }
 
     /**
-     * Whether a member whose log has that count of {@link #recoveries} must not speak for the
-     * cluster. If the recovery was made below wire version 7, its survivors may not know the count.
+     * Whether all members know the last recovery. If it was made below wire version 7, its
+     * survivors may not.
      *
      * @hidden
      */
-    public boolean overrules(final int id, final int itsRecoveries) {
-        return itsRecoveries < recoveries() && ((history & ALL_COUNT) != 0 || member(id) == null);
+    public boolean isRecoveryKnownToAll() {
+        return (history & ALL_COUNT) != 0;
     }
 
     /**

@@ -3,6 +3,7 @@ package io.quorate.wire;
 import static java.nio.ByteOrder.LITTLE_ENDIAN;
 
 import io.quorate.internal.frames.Crc32c;
+import io.quorate.internal.frames.History;
 import io.quorate.internal.frames.MessageType;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
@@ -13,7 +14,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  * <pre>
  *  0        4    5    6        8    9    10   11  12       16       20       24               32
  *  +--------+----+----+--------+----+----+--------+--------+--------+--------+----------------+--
- *  | length | v  |type| flags  |new |com | 0  |rec|  from  | incarn.| crc32c |   cluster id   |
+ *  | length | v  |type| flags  |new |com |sur |rec|  from  | incarn.| crc32c |   cluster id   |
  *  +--------+----+----+--------+----+----+--------+--------+--------+--------+----------------+--
  *  |cluster identity|  term ...
  *  +----------------+---------- 40
@@ -28,7 +29,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  * <li>The cluster id is set by users. The cluster identity is a random number from the cluster's
  * log, 0 while unknown; {@code com} is 1 if its entry is known to be committed.
  * <li>{@code rec} counts how often {@code recover --members} has replaced the history in the
- * sender's log.
+ * sender's log. Between a client and a member, {@code sur} marks the survivors of the last time.
  * <li>The checksum covers the header (except itself) and the fixed fields of the message; entries
  * in a body have their own. It detects damage, not attacks.
  * </ul>
@@ -50,6 +51,7 @@ public abstract class Message {
     static final int FLAGS = 6;
     static final int NEWEST_VERSION_AT = 8;
     static final int IDENTITY_COMMITTED = 9;
+    static final int SURVIVORS = 10;
     static final int RECOVERIES = 11;
     static final int FROM = 12;
     static final int INCARNATION = 16;
@@ -231,21 +233,40 @@ public abstract class Message {
     }
 
     /**
-     * How often {@code recover --members} has replaced the history in the sender's log.
+     * Returns the cluster and the history of the sender.
      *
      * @hidden
      */
-    public final int recoveries() {
-        return Byte.toUnsignedInt(buffer.getByte(RECOVERIES));
+    @SuppressWarnings("exports")
+    public final History history() {
+        return new History(clusterIdentity(), Byte.toUnsignedInt(buffer.getByte(RECOVERIES)),
+                isOfRaft() ? 0 : buffer.getByte(SURVIVORS));
     }
 
     /**
-     * Sets {@link #recoveries()}.
+     * Whether {@link #history()} equals that one. Allocates nothing.
      *
      * @hidden
      */
-    public final void recoveries(final int count) {
-        buffer.putByte(RECOVERIES, (byte) count);
+    @SuppressWarnings("exports")
+    public final boolean has(final History history) {
+        return clusterIdentity() == history.cluster()
+                && buffer.getByte(RECOVERIES) == (byte) history.recoveries()
+                && (isOfRaft() || buffer.getByte(SURVIVORS) == history.survivors());
+    }
+
+    /**
+     * Sets {@link #history()} and {@link #isIdentityCommitted}.
+     *
+     * @hidden
+     */
+    @SuppressWarnings("exports")
+    public final void history(final History history, final boolean isCommitted) {
+        cluster(history.cluster(), isCommitted);
+        buffer.putByte(RECOVERIES, (byte) history.recoveries());
+        if (!isOfRaft()) {
+            buffer.putByte(SURVIVORS, (byte) history.survivors());
+        }
     }
 
     /** Whether this is a message between members, not one from or to a client. */

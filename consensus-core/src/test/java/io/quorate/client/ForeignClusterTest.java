@@ -2,17 +2,22 @@ package io.quorate.client;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.client.MemberListPoller.Learning;
 import io.quorate.internal.calls.CallKind;
+import io.quorate.internal.frames.History;
 import io.quorate.internal.messages.ClientReplies;
+import io.quorate.internal.messages.LeaderNotice;
 import io.quorate.node.Outcome;
 import io.quorate.node.Reply;
 import io.quorate.port.InMemoryClientTransport;
 import io.quorate.port.Liveness;
 import io.quorate.port.Transport;
 import io.quorate.raft.Configuration;
+import io.quorate.raft.MemberRole;
 import io.quorate.security.Keyring;
 import io.quorate.wire.ClientRequest;
 import io.quorate.wire.Message;
@@ -21,7 +26,9 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -40,10 +47,16 @@ class ForeignClusterTest {
     private final NetworkChannel channel = new NetworkChannel(new Wire(), Liveness.NONE,
             Keyring.OFF, ScriptedClient.settings(Map.of(1, "a:1", 2, "b:2", 3, "c:3")),
             Learning.FROM_LOG, 0);
-    private int recovered;
+    private Set<Integer> recovered = Set.of();           // each by itself
+    private boolean areRefusing;
 
     /** Records the cluster identity of requests, and delivers the frames of the test. */
     private final class Wire extends InMemoryClientTransport {
+        @Override
+        public boolean isRefusedBy(final int member) {
+            return areRefusing;
+        }
+
         @Override
         public boolean send(final int member, final Message message, final DirectBuffer body,
                 final int offset, final int length) {
@@ -81,19 +94,25 @@ class ForeignClusterTest {
         deliver(member, identity, isCommitted, body);
     }
 
-    /** Member 1 answers the client's first question with a list that has only itself. */
-    private void leadsAlone() {
-        lists(1, OTHER, List.of(1));
+    /** Members 1, 2 and 3 are at these addresses, and all follow the leader. */
+    private void leadsAll(final int member, final long identity, final String... addresses) {
+        final MutableDirectBuffer list = at(addresses).encode();
+        Configuration.markComplete(list);
+        lists(member, identity, list);
     }
 
-    private void lists(final int member, final long identity, final List<Integer> voters) {
-        lists(member, identity, Configuration.ofVoters(voters).encode());
+    /** An empty address leaves that member out. */
+    private static Configuration at(final String... addresses) {
+        return Configuration.of(IntStream.range(0, addresses.length)
+                .filter(i -> !addresses[i].isEmpty())
+                .mapToObj(i -> Configuration.Member.of(i + 1, MemberRole.VOTER, addresses[i]))
+                .toList());
     }
 
     private void lists(final int member, final long identity, final DirectBuffer list) {
         final UnsafeBuffer body =
                 new UnsafeBuffer(new byte[ClientReplies.lengthOf(list.capacity())]);
-        ClientReplies.write(body, 0, Outcome.ANSWERED.code(), 1, FirstAnswerCheck.CORRELATION, 1,
+        ClientReplies.write(body, 0, Outcome.ANSWERED.code(), 1, LeaderNotice.POLL, 1,
                 list, list.capacity());
         deliver(member, identity, true, body);
     }
@@ -102,8 +121,9 @@ class ForeignClusterTest {
             final UnsafeBuffer body) {
         final ClientReplies message = ClientReplies.allocated();
         message.speaker(CLUSTER, member, 1);
-        message.cluster(identity, isCommitted);
-        message.recoveries(member == recovered ? 1 : 0);
+        final History history = new History(identity, 0, 0);
+        message.history(recovered.contains(member) ? history.after(List.of(member)) : history,
+                isCommitted);
         message.body(body, body.capacity());
         message.seal(body.capacity());
         final UnsafeBuffer frame =
@@ -114,47 +134,52 @@ class ForeignClusterTest {
         channel.poll(reply -> heard.add(reply.leaderId()));
     }
 
+    private void passes(final long ms) {
+        for (long passed = 0; passed < ms; passed += 10) {
+            channel.members.nowNs += TimeUnit.MILLISECONDS.toNanos(10);
+            channel.poll(_ -> {});
+        }
+    }
+
     private long asks() {
         channel.send(1, ClientRequest.allocated(), NOTHING, 0, 0);
         return named.getLast();
     }
 
+    private History believed() {
+        return channel.members.choice.believed();
+    }
+
     @Test
-    void repliesOfAnyClusterButTheFirstAreIgnored() {
+    void aClusterThatHasTheAddressesAndMissesNoMemberIsBelievedAtOnce() {
         assertEquals(0, asks());
-        answers(1, OWN, true);
+        leadsAll(1, OWN, "a:1", "b:2", "c:3");
+
         assertEquals(OWN, asks());
+    }
+
+    @Test
+    void repliesOfAnyOtherClusterAreThenIgnoredEvenFromMostAddresses() {
+        leadsAll(1, OWN, "a:1", "b:2", "c:3");
         answers(3, OTHER, true);
-        answers(2, OWN, true);
-        assertEquals(List.of(1, 2), heard);
-        assertEquals(3, channel.foreignMember());
+        answers(2, OTHER, true);
+        answers(1, OWN, true);
+
+        assertEquals(List.of(1), heard);
+        assertTrue(failure().contains("member 3 at c:3, which is skipped"), failure());
         assertTrue(channel.isGone(3), "it is not waited for");
         assertFalse(channel.isGone(3), "and may be asked again later");
         answers(3, OWN, true);
-        assertEquals(0, channel.foreignMember());
+        assertFalse(failure().contains("c:3, which is skipped"), failure());
     }
 
     @Test
-    void aLoneMemberWithoutALeaderGivesWayToTheClusterOfMostMembers() {
-        answers(1, OTHER, true, 0);
-        answers(2, OWN, true, 3);
-        assertEquals(OTHER, asks(), "one member against one decides nothing");
-        answers(3, OWN, true, 3);
-
-        assertEquals(OWN, asks());
-        assertEquals(List.of(0, 3), heard);
-        assertEquals(1, channel.foreignMember());
-        assertFalse(channel.isGone(2));
-    }
-
-    @Test
-    void aLoneMemberThatLeadsItselfIsNotBelievedAndGivesWayToOneThatListsTheOthers() {
+    void aClusterWithTheSameIdsAtOneAddressGivesWayToOneThatHasTheOthers() {
         asks();
-        leadsAlone();
-        answers(1, OTHER, true, 1);
+        leadsAll(1, OTHER, "a:1", "x:2", "y:3");
+        answers(1, OTHER, true);
         assertFalse(channel.send(1, ClientRequest.allocated(), NOTHING, 0, 0));
-
-        lists(2, OWN, List.of(1, 2, 3));
+        leadsAll(2, OWN, "z:1", "b:2", "c:3");
 
         assertEquals(OWN, asks());
         assertEquals(List.of(), heard);
@@ -162,15 +187,56 @@ class ForeignClusterTest {
     }
 
     @Test
+    void behindNatMostAnswersDecide() {
+        leadsAll(1, OWN, "x:1", "y:2", "z:3");
+        assertNull(believed());
+        leadsAll(2, OWN, "x:1", "y:2", "z:3");
+
+        assertEquals(OWN, asks());
+    }
+
+    @Test
+    void theOnlyClusterThatAnswersIsBelievedAfterTwoResponseTimeouts() {
+        leadsAll(1, OTHER, "a:1", "x:2", "y:3");
+        for (int i = 0; i < 19; i++) {
+            passes(100);
+            leadsAll(1, OTHER, "a:1", "x:2", "y:3");
+        }
+        assertNull(believed());
+        channel.members.nowNs += TimeUnit.SECONDS.toNanos(5);
+        passes(10);
+        assertNull(believed(), "a pause of the client gives the others no time");
+        passes(200);
+
+        assertEquals(OTHER, asks());
+    }
+
+    @Test
+    void twoClustersWithOneAddressEachAreNamedUntilOneFallsSilent() {
+        leadsAll(1, OTHER, "a:1", "x:2", "y:3");
+        leadsAll(2, OWN, "z:1", "b:2", "z:3");
+        passes(600);
+
+        assertInstanceOf(SeveralClustersException.class,
+                CallExceptionFactory.unanswered(CallKind.COMMAND, channel.members));
+        assertTrue(channel.members.choice.conflict()
+                .contains("one has member 2 at b:2, another has member 1 at a:1"));
+        for (int i = 0; i < 4; i++) {
+            leadsAll(2, OWN, "z:1", "b:2", "z:3");
+            passes(500);
+        }
+        assertEquals(OWN, asks());
+    }
+
+    @Test
     void aNewClientPrefersARecoveredMemberToAMajorityThatAnswersFirst() {
-        recovered = 3;
-        asks();
-        lists(1, OWN, List.of(1, 2, 3));
-        answers(1, OWN, true, 1);
-        lists(2, OWN, List.of(1, 2, 3));
-        lists(3, OWN, List.of(3));
-        answers(1, OWN, true, 1);
-        answers(3, OWN, true, 3);
+        recovered = Set.of(3);
+        lists(1, OWN, at("a:1", "b:2", "c:3").encode());
+        answers(1, OWN, true);
+        lists(2, OWN, at("a:1", "b:2", "c:3").encode());
+        leadsAll(3, OWN, "", "", "c:3");
+        answers(1, OWN, true);
+        answers(3, OWN, true);
 
         assertEquals(List.of(3), heard);
         assertTrue(channel.isGone(1));
@@ -178,63 +244,45 @@ class ForeignClusterTest {
     }
 
     @Test
-    void aRunningClientChangesToARecoveredHistoryAndNeverBack() {
-        recovered = 3;
-        answers(1, OWN, true, 1);
-        answers(3, OWN, true, 3);
-        answers(2, OWN, true, 1);
+    void aRecoveredMemberIsBelievedAsSoonAsTheOthersRefuse() {
+        recovered = Set.of(3);
+        areRefusing = true;
+        leadsAll(3, OWN, "", "", "c:3");
 
-        assertEquals(List.of(1, 3), heard);
+        assertEquals(OWN, asks());
+    }
+
+    @Test
+    void ofTwoRecoveriesNeitherIsBelieved() {
+        recovered = Set.of(1, 2);
+        leadsAll(1, OWN, "a:1");
+        leadsAll(2, OWN, "", "b:2");
+        passes(600);
+
+        assertNull(believed());
+        assertTrue(channel.members.choice.conflict().contains("2 histories"));
+    }
+
+    @Test
+    void aRunningClientChangesToARecoveredHistoryAndNeverBackOrToItsRival() {
+        leadsAll(1, OWN, "a:1", "b:2", "c:3");
+        recovered = Set.of(2, 3);
+        answers(3, OWN, true);
+        answers(1, OWN, true);
+        answers(2, OWN, true);
+
+        assertEquals(List.of(3), heard);
         assertTrue(channel.isGone(1));
     }
 
     @Test
-    void aClusterThatMissesNoVoterIsBelievedAtOnce() {
-        final MutableDirectBuffer list = Configuration.ofVoters(List.of(1, 2, 3)).encode();
-        Configuration.markComplete(list);
-        asks();
-        lists(1, OWN, list);
-        answers(1, OWN, true, 1);
-
-        assertEquals(List.of(1), heard);
-    }
-
-    @Test
-    void aLoneMemberIsBelievedIfNoOtherAnswers() {
-        asks();
-        leadsAlone();
-
-        channel.members.nowNs += TimeUnit.MILLISECONDS.toNanos(500);
-        channel.poll(reply -> {});
-
-        assertEquals(OTHER, asks());
-    }
-
-    @Test
-    void aClusterThatHasNamedALeaderStaysTheClientsBecauseItMayHaveItsSession() {
-        answers(1, OWN, true, 1);
-        answers(2, OTHER, true, 3);
-        answers(3, OTHER, true, 3);
-
-        assertEquals(OWN, asks());
-        assertEquals(List.of(1), heard);
-    }
-
-    @Test
-    void aReplyWithoutAClusterIdentityDecidesNothing() {
-        answers(1, OTHER, false);
+    void aNewClusterThatHasServedTheClientStaysItsOwn() {
+        answers(1, OWN, false);
         assertEquals(0, asks());
-        answers(2, OWN, true);
-        assertEquals(OWN, asks());
-        assertEquals(List.of(1, 2), heard);
-    }
-
-    @Test
-    void theErrorNamesTheMemberOfAnotherCluster() {
         answers(1, OWN, true);
-        assertFalse(failure().contains("another cluster"), failure());
-        answers(3, OTHER, true);
-        assertTrue(failure().contains("member 3 at c:3, which is skipped"), failure());
+
+        assertEquals(OWN, asks());
+        assertEquals(List.of(1, 1), heard);
     }
 
     private String failure() {

@@ -175,7 +175,7 @@ class LearningClientTest {
         put(1, "a:2");
         connect(true, new Peer(1, "a:1"), new Peer(2, "b:1"));
         final CompletableFuture<?> members = client.members();
-        pass(1100);
+        pass(2100);
         assertTrue(members.isDone(), "answered by member 2");
         transfer();
         assertEquals(List.of(1), transferredBy);

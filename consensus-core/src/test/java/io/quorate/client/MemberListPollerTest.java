@@ -3,6 +3,7 @@ package io.quorate.client;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.quorate.client.MemberListPoller.Learning;
+import io.quorate.internal.frames.History;
 import io.quorate.port.InMemoryClientTransport;
 import io.quorate.port.Transport;
 import io.quorate.wire.ClientReply;
@@ -65,7 +66,7 @@ class MemberListPollerTest {
             nowNs += TimeUnit.MILLISECONDS.toNanos(1);
             final int before = asked.size();
             known.nowNs = nowNs;
-            standby.tend(cluster);
+            standby.tend(new History(cluster, 0, 0), false);
             asked.stream().skip(before).filter(id -> id != silent).map(known::find)
                     .forEach(member -> {
                         member.onMessage();

@@ -6,7 +6,9 @@ import io.quorate.node.MemberStatus;
 import io.quorate.node.MembershipView;
 import io.quorate.node.ReadLevel;
 import io.quorate.node.Reply;
+import io.quorate.port.TransportFactory.Peer;
 import io.quorate.raft.Configuration;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -110,11 +112,8 @@ public interface ClientCalls {
     /** Returns the guard of waits for commands, and for other calls that need the leader. */
     WaitGuard guard();
 
-    /** Names a member for a message, with its address. */
-    String nameOf(int member);
-
-    /** Returns when the last duty cycle began. Any thread may ask. */
-    long workedNs();
+    /** Returns the members that have answered for this client's cluster and history. */
+    List<Peer> answering();
 
     NanoClock clock();
 

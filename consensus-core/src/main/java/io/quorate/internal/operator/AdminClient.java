@@ -10,11 +10,13 @@ import io.quorate.internal.calls.CallKind;
 import io.quorate.internal.calls.ClientCalls;
 import io.quorate.node.MemberStatus;
 import io.quorate.node.MembershipView;
+import io.quorate.node.Outcome;
 import io.quorate.node.Reply;
 import io.quorate.raft.Configuration;
 import io.quorate.raft.MembershipChange;
 import io.quorate.raft.RefusalReason;
 import io.quorate.raft.Role;
+import java.util.Comparator;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -32,12 +34,12 @@ import java.util.function.UnaryOperator;
  * still come. No attempt begins after the client's call timeout.
  *
  * <p>A method that waits throws the failure of its last attempt, which says nothing about the
- * earlier ones: see {@link #mayHaveActed}. If the addresses may be outdated, connect the client to
- * those that a {@link LeaderSearch} has found.
+ * earlier ones: see {@link #mayHaveActed}.
  */
 public final class AdminClient {
     private static final byte[] NOTHING = {};
     private static final long POLL_NS = TimeUnit.MILLISECONDS.toNanos(1);
+    private static final long BRIEF_NS = TimeUnit.SECONDS.toNanos(3);
     private static final long PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(20);
 
     private final QuorateClient client;
@@ -89,6 +91,17 @@ public final class AdminClient {
     /** Takes the client to the leader, and returns the members in the leader's log. */
     public MembershipView findLeader() {
         return ClientCalls.membersIn(await(askLeader()));
+    }
+
+    /** Returns the members in the leader's log or, if none is found soon, in the newest log. */
+    public MembershipView newestMembers() {
+        final CompletableFuture<Reply> ofLeader = askLeader();
+        if (waitFor(ofLeader::isDone, Math.min(BRIEF_NS, calls.callNs() / 2))) {
+            return ClientCalls.membersIn(await(ofLeader));
+        }
+        return ClientCalls.membersIn(await(calls.broadcast(CallKind.MEMBERS, 0, NOTHING)).values()
+                .stream().filter(reply -> reply.outcome() == Outcome.ANSWERED && reply.index() > 0)
+                .max(Comparator.comparingLong(Reply::index)).orElseGet(() -> await(ofLeader)));
     }
 
     /**

@@ -22,23 +22,21 @@ public final class BackupRestoreBootstrap {
     private final Configuration members;
     private final long identity;
     private final long floorMs;
+    private final long random;
     private int version;
 
     /**
      * For the members of the settings, and a cluster identity other than 0.
      *
      * @param floorMs see {@link Configuration#floorMs}
+     * @param random  see {@link #beginLog}; 0 if the identity is random itself
      */
     public BackupRestoreBootstrap(final RaftConfig config, final long identity,
-            final long floorMs) {
+            final long floorMs, final long random) {
+        this.random = random;
         this.floorMs = floorMs;
         members = config.configuration();
         this.identity = identity;
-    }
-
-    /** The same without a floor. */
-    public BackupRestoreBootstrap(final RaftConfig config, final long identity) {
-        this(config, identity, 0);
     }
 
     /** The wire version that was in effect at a snapshot with that configuration block. */
@@ -83,13 +81,18 @@ public final class BackupRestoreBootstrap {
     /**
      * Starts the empty log after the restored snapshot, and appends the new cluster's
      * configuration. The entry is durable once the storage is closed.
+     *
+     * <p>Two restores with one name write the same identity and the same entry. So the member skips
+     * a random number of terms, and the first leader begins the history again in its own term. The
+     * ids of sessions then differ between the two.
      */
     public void beginLog(final Storage disk) {
         final Snapshot snapshot = disk.snapshots().newest();
         final long term = snapshot.lastTerm() + 1;
         final DirectBuffer entry = Configuration.forced(members.members())
                 .withClusterIdentity(identity, true).withFloorMs(floorMs).encode();
-        disk.votes().store(term, VoteStore.NOBODY, 0);
+        disk.votes().store(random == 0 ? term : LastResort.termFarAbove(term, random),
+                VoteStore.NOBODY, 0);
         disk.log().resetTo(snapshot.lastIndex(), snapshot.lastTerm());
         disk.log().append(term, EntryType.CONFIGURATION, entry, 0, entry.capacity());
         disk.log().endBatch();

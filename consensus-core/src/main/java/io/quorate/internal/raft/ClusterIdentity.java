@@ -1,5 +1,6 @@
 package io.quorate.internal.raft;
 
+import io.quorate.internal.frames.History;
 import io.quorate.internal.frames.MessageType;
 import io.quorate.internal.messages.RequestVote;
 import io.quorate.raft.Configuration;
@@ -30,9 +31,8 @@ public final class ClusterIdentity {
     private final Membership membership;
     private final List<Message> stamped = new ArrayList<>();
     private long version = -1;
-    private long identity;
+    private History history = History.UNKNOWN;
     private boolean isCommitted;
-    private int recoveries;
     private int leftOutMember;
     private long leftOutNs;
     private int foreignMember;
@@ -48,8 +48,7 @@ public final class ClusterIdentity {
      * Writes the cluster's identity into a reused message, now and whenever the identity changes.
      */
     public <M extends Message> M stamp(final M message) {
-        message.cluster(identity, isCommitted);
-        message.recoveries(recoveries);
+        message.history(history, isCommitted);
         stamped.add(message);
         return message;
     }
@@ -59,34 +58,32 @@ public final class ClusterIdentity {
         if (isCommitted && version == membership.version()) {
             return;
         }
-        version = membership.version();
         final Configuration current = membership.current();
         final boolean isSafe = current.clusterIdentity() != UNKNOWN
                 && (current.isClusterIdentityCommitted() || membership.index() <= commitIndex);
-        if (identity != current.clusterIdentity() || isCommitted != isSafe
-                || recoveries != current.recoveries()) {
-            recoveries = current.recoveries();
-            identity = current.clusterIdentity();
-            isCommitted = isSafe;
-            for (final Message message : stamped) {
-                message.cluster(identity, isCommitted);
-                message.recoveries(recoveries);
-            }
+        if (version == membership.version() && isCommitted == isSafe) {
+            return;
+        }
+        version = membership.version();
+        history = current.history();
+        isCommitted = isSafe;
+        for (final Message message : stamped) {
+            message.history(history, isCommitted);
         }
     }
 
     /** The random number from the log; {@link #UNKNOWN} while there is none. */
     public long identity() {
-        return identity;
+        return history.cluster();
     }
 
     /** Returns false if a message is known to come from another cluster, or a replaced history. */
     boolean isOwn(final Message message) {
         final long its = message.clusterIdentity();
-        if (its != identity) {
+        if (its != identity() || version != membership.version()) {
             update(state.commitIndex());                 // a message of this cycle may have told it
         }
-        final boolean isOwn = its == identity || !isCommitted
+        final boolean isOwn = its == identity() || !isCommitted
                 || !isSentByLeaders(message.type()) && !message.isIdentityCommitted();
         if (!isOwn) {
             foreignMember = message.from();
@@ -105,7 +102,7 @@ public final class ClusterIdentity {
      */
     private boolean isOfReplacedHistory(final Message message) {
         final Configuration current = membership.current();
-        if (message.recoveries() >= current.recoveries()) {
+        if (message.has(history) || !isReplaced(message)) {
             return false;
         }
         final boolean leads = isSentByLeaders(message.type());
@@ -116,7 +113,12 @@ public final class ClusterIdentity {
         }
         return sender == null || sender.identity() == Configuration.UNBOUND && !sender.isVoter()
                 || (leads || message.type() == MessageType.REQUEST_VOTE)
-                        && current.overrules(message.from(), message.recoveries());
+                        && current.isRecoveryKnownToAll();
+    }
+
+    /** The two may also differ in their identities, until one of those is committed. */
+    private boolean isReplaced(final Message message) {
+        return message.history().recoveries() < history.recoveries();
     }
 
     /** Whether only leaders send messages of this type. */
@@ -125,9 +127,13 @@ public final class ClusterIdentity {
                 || type == MessageType.TIMEOUT_NOW;
     }
 
-    /** Whether a client's request names this cluster's identity, or none. */
+    /** Whether a client's request names no cluster, or one for which this member can speak. */
     public boolean isTargetOf(final Message request) {
-        return request.clusterIdentity() == UNKNOWN || request.clusterIdentity() == identity;
+        return request.clusterIdentity() == UNKNOWN || request.has(history)
+                || identity() != UNKNOWN && switch (history.relationTo(request.history())) {
+                    case SAME, REPLACES -> true;
+                    case REPLACED, RIVAL, FOREIGN -> false;
+                };
     }
 
     /** A member of another cluster that has recently sent messages here; 0 if there was none. */

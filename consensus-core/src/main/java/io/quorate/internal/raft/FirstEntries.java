@@ -1,5 +1,6 @@
 package io.quorate.internal.raft;
 
+import io.quorate.raft.Configuration;
 import java.util.ArrayDeque;
 import java.util.Queue;
 
@@ -37,7 +38,7 @@ final class FirstEntries {
         version = Math.max(state.upgrade.firstVersion(),
                 mayLackEntries ? state.upgrade.lostVersion() : 0);
         final boolean upgrades = !state.upgrade.isInLog(version);
-        final boolean repeatsHistory = endsWithOldHistory();
+        final boolean repeatsHistory = endsWithOldHistory() || endsWithNamedRestore();
         floorMs = repeatsHistory ? state.configuration().floorMs() : 0;
         due.clear();
         if (mayLackEntries && upgrades && state.lastIndex() > 0) {
@@ -59,6 +60,14 @@ final class FirstEntries {
         final long index = state.membership.historyIndex();
         return index >= Math.max(state.log.firstIndex(), state.lastIndex() - 1)
                 && !state.upgrade.hasBaselineAt(index);
+    }
+
+    /** See {@link BackupRestoreBootstrap#beginLog}. Only a restore names no member's storage. */
+    private boolean endsWithNamedRestore() {
+        return state.lastIndex() > 0 && state.membership.historyIndex() == state.lastIndex()
+                && LastResort.liesBetween(state.log.lastTerm(), state.term())
+                && state.configuration().members().stream()
+                        .allMatch(member -> member.identity() == Configuration.UNBOUND);
     }
 
     /** Appends the entries that are still due, as far as the storage is ready for them. */

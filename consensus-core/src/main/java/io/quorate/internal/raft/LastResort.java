@@ -231,6 +231,12 @@ public final class LastResort {
         return term - termBefore > BLOCK && term % BLOCK >= BLOCK - FORCED_TERMS;
     }
 
+    /** Returns one of five million terms for a leader, each far above {@code term}. */
+    static long termFarAbove(final long term, final long random) {
+        final long drawn = Math.floorMod(random, 10_000 * BLOCK / 2);
+        return (term / BLOCK + 3 + drawn / (BLOCK / 2)) * BLOCK + drawn % (BLOCK / 2);
+    }
+
     /** Whether two terms are so far apart that a recovery must have come between them. */
     public static boolean liesBetween(final long term, final long other) {
         return Math.abs(term - other) > BLOCK;

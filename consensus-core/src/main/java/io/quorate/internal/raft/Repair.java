@@ -54,7 +54,7 @@ public final class Repair {
 
     /** Whether a message is of a history that was replaced by entries which the cut has taken. */
     boolean isOfReplacedHistory(final Message message) {
-        return isUnderWay && message.recoveries() < votes.repairedHistory();
+        return isUnderWay && message.history().recoveries() < votes.repairedHistory();
     }
 
     void onTime(final Reads reads) {

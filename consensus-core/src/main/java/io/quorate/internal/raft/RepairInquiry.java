@@ -52,7 +52,7 @@ public final class RepairInquiry implements Transport.FrameHandler {
             if (reply.electionNumber() == inquiry.electionNumber()
                     && reply.refusal() == VoteRefusal.CAN_RESTORE) {
                 restorer = reply.from();
-                history = reply.recoveries();
+                history = reply.history().recoveries();
             }
         }
     }

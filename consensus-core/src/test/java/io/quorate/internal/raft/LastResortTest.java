@@ -56,7 +56,7 @@ class LastResortTest {
 
         assertEquals(2, cluster.leaders().size());
         assertEquals(Role.LEADER, survivor.raft().role());
-        assertEquals(1, survivor.raft().configuration().recoveries());
+        assertEquals(1, survivor.raft().configuration().history().recoveries());
         assertTrue(cluster.member(2).raft().term() < 1_000);
         assertTrue(survivor.raft().cluster().leftOutMember() > 1);
     }

@@ -349,7 +349,23 @@ public final class Store {
         final CoordinatorResponse response = read(CoordinatorRequest.of(Opcode.CHECK));
         bodyOf(response);
         shard = response.shard();
+        requireLocksEverywhere();
         return response.number();
+    }
+
+    /** A member without a coordinator would stop at the first command of a session. */
+    private void requireLocksEverywhere() {
+        InterruptibleWaits.forCall(() -> client.calls()
+                .checkCommandEverywhere(CoordinatorRequest.of(Opcode.CHECK).encode()))
+                .forEach((member, reply) -> {
+                    if (reply.outcome() == Outcome.UNSUPPORTED
+                            || reply.outcome() == Outcome.ANSWERED
+                                    && CoordinatorResponse.decode(reply.bytes()) == null) {
+                        throw new IllegalStateException("member " + member + " does not support"
+                                + " sessions and locks, and no session was opened; launch all"
+                                + " members with Coordinator.around(stateMachine) first");
+                    }
+                });
     }
 
     CoordinatorResponse read(final CoordinatorRequest query) {

@@ -151,7 +151,7 @@ final class HistoryLosingMembers extends InMemoryChannel implements SimulatedMem
         clockErrorMs -= isClockSlow ? HOUR_MS : 0;
         final BackupRestoreBootstrap start = new BackupRestoreBootstrap(raftOf(1),
                 world.random.nextLong(1, Long.MAX_VALUE),
-                needsFloor ? TokenFloor.toMs(world.rules.highestToken()) : 0);
+                needsFloor ? TokenFloor.toMs(world.rules.highestToken()) : 0, 0);
         for (final int id : IDS) {
             disks[id] = new MemoryDisk(world.random.nextLong(1, Long.MAX_VALUE));
             disks[id].restore(backup, start);

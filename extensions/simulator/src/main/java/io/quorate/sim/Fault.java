@@ -156,7 +156,9 @@ public enum Fault {
     /** A member executed a command differently from the others, in a cluster after the run. */
     DIVERGENT_MEMBER(0.1),
     /** A client sent ten times what the members could execute, in a cluster after the run. */
-    LASTING_OVERLOAD(0.05);
+    LASTING_OVERLOAD(0.05),
+    /** One address of a client belonged to another cluster, in a cluster after the run. */
+    FOREIGN_ADDRESS(0.1);
 
     private final double share;
     private final boolean hasSwitch;

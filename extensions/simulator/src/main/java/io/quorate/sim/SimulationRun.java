@@ -6,6 +6,7 @@ import io.quorate.internal.sim.clients.CommandClients;
 import io.quorate.internal.sim.clients.HashChainMachine;
 import io.quorate.internal.sim.clients.KeyValueWorkload;
 import io.quorate.internal.sim.clients.MixedSizeLoad;
+import io.quorate.internal.sim.clients.NewClients;
 import io.quorate.internal.sim.clients.OpaqueWorkload;
 import io.quorate.internal.sim.clients.OverloadRun;
 import io.quorate.internal.sim.clients.ReadClients;
@@ -185,6 +186,11 @@ final class SimulationRun {
                 .run(moves, faults.slowRestores, outages, slow);
         sessions.check();
         checks.typedCommands.check();
+        runFurtherClusters();
+        return checkAndReport(workload);
+    }
+
+    private void runFurtherClusters() {
         if (sim.has(Fault.ACCEPTED_LOSS) && sim.cluster.canRestart()) {
             runAccidents();
         }
@@ -196,7 +202,9 @@ final class SimulationRun {
             runAfterwards(Fault.LASTING_OVERLOAD,
                     (rules, ofFault) -> new OverloadRun(running, rules, ofFault).run());
         }
-        return checkAndReport(workload);
+        if (sim.has(Fault.FOREIGN_ADDRESS) && sim.cluster.nodes() > 1) {
+            runAfterwards(Fault.FOREIGN_ADDRESS, this::runTwins);
+        }
     }
 
     /** Runs a second cluster under the same conditions, which loses acknowledged writes. */
@@ -211,20 +219,32 @@ final class SimulationRun {
         });
     }
 
+    void runTwins(final InvariantChecker rules, final SeededRandom ofFault) {
+        final SimulationContext twin = clusterFor(Fault.FOREIGN_ADDRESS, ofFault);
+        rules.allowLostWrites();                         // these commands have no numbers
+        InvariantChecker.attachTo(twin).allowLostWrites();
+        new NewClients(running, ofFault).runBesideTwin(twin);
+    }
+
     /** Runs a further cluster for a fault that breaks the usual rules. */
     void runAfterwards(final Fault fault, final BiConsumer<InvariantChecker, SeededRandom> run) {
         final SeededRandom ofFault = sim.faults.random(fault);
-        final boolean isLoss = fault == Fault.ACCEPTED_LOSS;
-        running = new SimulationContext(sim.conditions, FaultSwitches.none(),
-                isLoss ? sim.detection : Detection.OF_THE_PAPER,
-                isLoss ? sim.health : HealthLimits.off(), simulation.traceListener, ofFault.fork());
-        running.ingress = isLoss ? sim.ingress : IngressConfig.of(2048, 64);
-        running.plant = sim.plant.after(fault);
-        running.links = SimulatedLiveness.draw(running, ofFault.fork());
+        running = clusterFor(fault, ofFault);
         ofFault.fork();                                  // skipped, so that seeds keep their runs
         run.accept(InvariantChecker.attachTo(running), ofFault);
         sim.countIf(fault, running.coverage.of(fault) > 0);
         running = sim;
+    }
+
+    private SimulationContext clusterFor(final Fault fault, final SeededRandom ofFault) {
+        final boolean isLoss = fault == Fault.ACCEPTED_LOSS;
+        final SimulationContext next = new SimulationContext(sim.conditions, FaultSwitches.none(),
+                isLoss ? sim.detection : Detection.OF_THE_PAPER,
+                isLoss ? sim.health : HealthLimits.off(), simulation.traceListener, ofFault.fork());
+        next.ingress = isLoss ? sim.ingress : IngressConfig.of(2048, 64);
+        next.plant = sim.plant.after(fault);
+        next.links = SimulatedLiveness.draw(next, ofFault.fork());
+        return next;
     }
 
     /** In some runs, aims faults at moments within duty cycles and at joint configurations. */

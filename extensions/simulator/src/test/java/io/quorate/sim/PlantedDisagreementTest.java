@@ -1,5 +1,6 @@
 package io.quorate.sim;
 
+import io.quorate.PlantedFields;
 import io.quorate.client.QuorateClient;
 import io.quorate.internal.frames.MessageType;
 import io.quorate.internal.sim.cluster.PlantedBug;
@@ -9,7 +10,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
 
-/** Bugs in how members compare their replies, and in how a client meets overload. */
+/** Bugs in how members compare their replies, and in how a client meets overload or strangers. */
 @Tag("ci")
 class PlantedDisagreementTest {
     private static void assertFound(final TestInfo test, final String rule, final Fault fault,
@@ -56,6 +57,16 @@ class PlantedDisagreementTest {
             @Override
             public void onClientCycle(final QuorateClient client) {
                 PlantedFields.set(client, "agent.connection.waiting.pace.isMeasuring", false);
+            }
+        });
+    }
+
+    @Test
+    void aClientThatBelievesTheFirstAnswerIsFound(final TestInfo test) {
+        assertFound(test, "I18 .* was executed by .*", Fault.FOREIGN_ADDRESS, new PlantedBug() {
+            @Override
+            public void onClientCycle(final QuorateClient client) {
+                PlantedFields.set(client, "agent.channel.leader", 1);
             }
         });
     }

@@ -1,5 +1,6 @@
 package io.quorate.sim;
 
+import io.quorate.internal.frames.History;
 import io.quorate.internal.messages.AppendEntries;
 import io.quorate.internal.messages.ReadReply;
 import io.quorate.internal.messages.RequestVote;
@@ -79,7 +80,9 @@ class PlantedRecoveryTest {
         assertFound(test, "(left out have disturbed|which was abandoned)", new MessageForger() {
             @Override
             boolean forge(final SimulatedNode node, final RequestVote message) {
-                message.recoveries(node.raft().configuration().recoveries());
+                message.history(new History(message.clusterIdentity(),
+                        node.raft().configuration().history().recoveries(), 0),
+                        message.isIdentityCommitted());
                 return true;
             }
         });

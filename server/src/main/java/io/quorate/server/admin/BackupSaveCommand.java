@@ -54,7 +54,7 @@ public final class BackupSaveCommand extends ClientVerb {
                 .reportingTo(new BackupInfoPrinter(out, System::nanoTime));
         try {
             BackupInfoPrinter.print("saved", cluster.shards() == 1
-                    ? cluster.askAnyLeader(client ->
+                    ? cluster.askLeader(client ->
                             CompletableFuture.completedFuture(backup.save(client)))
                     : saveShards(backup, cluster), out);
         } catch (final ClientException e) {

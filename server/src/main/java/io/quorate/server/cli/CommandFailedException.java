@@ -3,6 +3,7 @@ package io.quorate.server.cli;
 import io.quorate.client.ClientException;
 import io.quorate.client.MissingRightException;
 import io.quorate.client.NotAllowedException;
+import io.quorate.client.SeveralClustersException;
 import io.quorate.raft.RefusalReason;
 
 /** A client verb was not done. The message is one sentence: why, and what to do. */
@@ -35,6 +36,7 @@ public final class CommandFailedException extends IllegalStateException {
 
     private static CommandFailureCode codeOf(final ClientException failure) {
         return switch (failure) {
+            case SeveralClustersException _ -> CommandFailureCode.BAD_INPUT;
             case MissingRightException _ -> CommandFailureCode.MISSING_RIGHT;
             case NotAllowedException refusal when refusal.reason() == RefusalReason.LOST ->
                 CommandFailureCode.IN_DOUBT;

@@ -24,7 +24,9 @@ public enum CommandFailureCode {
     /** The client's key does not have the right that the request needs. Nothing was done. */
     MISSING_RIGHT(10),
     /** A member keeps its old list of keys because it has refused the newest one. */
-    LIST_REFUSED(11);
+    LIST_REFUSED(11),
+    /** Members are of different clusters or recoveries, or have executed the log differently. */
+    DISAGREEMENT(12);
 
     private final int code;
 

@@ -2,9 +2,8 @@ package io.quorate.server.client;
 
 import io.quorate.client.ClientException;
 import io.quorate.client.QuorateClient;
+import io.quorate.internal.calls.CallKind;
 import io.quorate.internal.operator.AdminClient;
-import io.quorate.internal.operator.LeaderSearch;
-import io.quorate.node.ConfigException;
 import io.quorate.node.MembershipView;
 import io.quorate.port.TransportFactory.Peer;
 import io.quorate.raft.Configuration;
@@ -42,7 +41,7 @@ public final class ClusterAccess {
     private final RemoteCluster cluster;
     private final Duration timeout;
     private final int shard;
-    private final List<Peer> searched;           // where a search for the leader begins
+    private final List<Peer> members;            // with which a client begins
 
     /** @throws BadInputException if the file names no cluster; the message says why */
     public ClusterAccess(final Path file, final Duration timeout) {
@@ -59,8 +58,8 @@ public final class ClusterAccess {
     }
 
     private ClusterAccess(final RemoteCluster cluster, final Duration timeout, final int shard,
-            final List<Peer> searched) {
-        this.searched = searched == null ? cluster.members() : searched;
+            final List<Peer> members) {
+        this.members = members == null ? cluster.members() : members;
         this.cluster = cluster;
         this.timeout = timeout;
         this.shard = shard;
@@ -75,7 +74,7 @@ public final class ClusterAccess {
 
     /** Returns this access with another timeout for its calls. */
     public ClusterAccess withTimeout(final Duration other) {
-        return new ClusterAccess(cluster, other, shard, searched);
+        return new ClusterAccess(cluster, other, shard, members);
     }
 
     /** Whether the file turns security on. */
@@ -109,7 +108,7 @@ public final class ClusterAccess {
 
     /** Access to another shard, counted from 0. */
     public ClusterAccess shard(final int other) {
-        return new ClusterAccess(cluster, timeout, other, searched);
+        return new ClusterAccess(cluster, timeout, other, members);
     }
 
     /** Access to the shard that has this key. */
@@ -156,9 +155,15 @@ public final class ClusterAccess {
 
     /** The same for actions of leaders. It finds out only once which addresses are of use. */
     public void eachLeader(final CommandOutput out, final Function<ClusterAccess, String> action) {
-        new ClusterAccess(cluster, timeout, 0,
-                shards() == 1 ? searched : search(LeaderSearch::allThatAnswer))
-                .eachShard(out, action);
+        withoutSilent().eachShard(out, action);
+    }
+
+    /** Returns an access whose clients, one for each shard, need not all wait for a dead host. */
+    private ClusterAccess withoutSilent() {
+        final List<Peer> answering = shards() == 1 ? List.of() : askLeader(client -> client.calls()
+                .broadcast(CallKind.MEMBERS, 0, new byte[0])
+                .thenApply(_ -> client.calls().answering()));
+        return answering.isEmpty() ? this : new ClusterAccess(cluster, timeout, shard, answering);
     }
 
     /** Returns member {@code id} from the cluster file, or all its members if {@code id} is 0. */
@@ -181,44 +186,29 @@ public final class ClusterAccess {
         return ask(connectToStore(), question);
     }
 
-    /** Makes a call that only the leader accepts, even if the file does not list the leader. */
+    /** Makes calls through a client that finds the leader, even if the file does not list it. */
     public <T> T askLeader(final Function<QuorateClient, CompletableFuture<T>> question) {
-        return search(found -> ask(connectThrough(found.leaderAndFollowers()), question));
-    }
-
-    /** The same for a long call, which must survive the leader. It may wait for a silent member. */
-    public <T> T askAnyLeader(final Function<QuorateClient, CompletableFuture<T>> question) {
-        return search(found -> ask(connectThrough(found.allThatAnswer()), question));
+        return ask(connect(), question);
     }
 
     /** Runs an operator's request through a client that is closed afterwards. */
     public <T> T administer(final Function<AdminClient, T> request) {
-        return askLeader(client ->
-                CompletableFuture.completedFuture(request.apply(new AdminClient(client))));
+        try (QuorateClient client = connect()) {
+            return request.apply(new AdminClient(client));
+        } catch (final ClientException e) {
+            throw CommandFailedException.of(e);
+        }
     }
 
     /** Returns the members in the leader's log, or in another member's if there is no leader. */
     public MembershipView membership() {
-        return search(LeaderSearch::newestView);
+        return administer(AdminClient::newestMembers);
     }
 
     /** The same for each shard. It finds out only once which addresses are of use. */
     public List<MembershipView> memberships() {
-        final List<Peer> answering = search(LeaderSearch::allThatAnswer);
-        return IntStream.range(0, shards())
-                .mapToObj(next -> new ClusterAccess(cluster, timeout, next, answering).membership())
-                .toList();
-    }
-
-    private <T> T search(final Function<LeaderSearch, T> use) {
-        try (LeaderSearch search =
-                new LeaderSearch(searched, member -> connect(List.of(member)), timeout)) {
-            return use.apply(search);
-        } catch (final ClientException e) {
-            throw CommandFailedException.of(e);
-        } catch (final ConfigException e) {
-            throw new BadInputException(cluster.file() + ": " + e.getMessage(), e);
-        }
+        return IntStream.range(0, shards()).mapToObj(withoutSilent()::shard)
+                .map(ClusterAccess::membership).toList();
     }
 
     /** Makes a call to {@code member} only, and returns its result. */
@@ -260,13 +250,9 @@ public final class ClusterAccess {
                 ? CommandFailedException.of(refusal) : failure;
     }
 
-    /**
-     * Connects a client of all shards to the members that the search has found. The shards share
-     * connections.
-     */
+    /** Connects a client of all shards, which share their connections. */
     public ShardedClient connectToAllShards() {
-        return search(found -> cluster.connectToAll(
-                shards() == 1 ? found.leaderAndFollowers() : found.allThatAnswer(), timeout));
+        return cluster.connectToAll(members, timeout);
     }
 
     /** How long a call is tried. */
@@ -304,7 +290,7 @@ public final class ClusterAccess {
      * Connects a client of this shard, which follows changes of the members and their addresses.
      */
     public QuorateClient connect() {
-        return connectThrough(cluster.members());
+        return RemoteCluster.connect(cluster.client(shard).callTimeout(timeout), members);
     }
 
     /**
@@ -330,11 +316,6 @@ public final class ClusterAccess {
             client.close();
             throw e;
         }
-    }
-
-    /** A client that starts with those members, and learns of the others. */
-    private QuorateClient connectThrough(final List<Peer> members) {
-        return RemoteCluster.connect(cluster.client(shard).callTimeout(timeout), members);
     }
 
     /** A client that asks those members and no others. */

@@ -1,7 +1,9 @@
 package io.quorate.server.status;
 
+import io.quorate.internal.frames.History;
 import io.quorate.node.ClusterHealth;
 import io.quorate.node.Explanation;
+import io.quorate.node.Health;
 import io.quorate.node.MemberStatus;
 import io.quorate.raft.Configuration;
 import io.quorate.raft.MemberRole;
@@ -19,6 +21,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** What all members of a file have said of themselves, as {@code status} prints and judges it. */
 public record ClusterStatus(int shards, List<MemberShardStatuses> answers) {
@@ -84,8 +87,8 @@ public record ClusterStatus(int shards, List<MemberShardStatuses> answers) {
     private boolean isLeftOut(final MemberShardStatuses answer, final int shard) {
         final Configuration own = answer.membersOf(shard);
         return own.clusterIdentity() != 0 && answers.stream().map(other -> other.membersOf(shard))
-                .anyMatch(newer -> newer.clusterIdentity() == own.clusterIdentity()
-                        && newer.recoveries() > own.recoveries()
+                .anyMatch(newer -> newer.history()
+                        .relationTo(own.history()) == History.Relation.REPLACES
                         && !hasDisk(newer, own.member(answer.member().id())));
     }
 
@@ -155,6 +158,41 @@ public record ClusterStatus(int shards, List<MemberShardStatuses> answers) {
         if (!silent().isEmpty()) {
             throw ParallelMemberQuery.silenceOf(silent());
         }
+    }
+
+    /** Throws if the members cannot all be right. */
+    void requireAgreement() {
+        for (final MemberShardStatuses one : answers) {
+            for (int shard = 0; shard < shards; shard++) {
+                final Optional<String> problem = disagreement(one, shard);
+                if (problem.isPresent()) {
+                    throw new CommandFailedException(CommandFailureCode.DISAGREEMENT,
+                            (shards == 1 ? "" : "shard " + shard + ": ") + "member "
+                                    + one.member().id() + problem.get());
+                }
+            }
+        }
+    }
+
+    private Optional<String> disagreement(final MemberShardStatuses one, final int shard) {
+        final MemberStatus status = one.of(shard);
+        if (status == null || isLeftOut(one, shard)) {
+            return Optional.empty();
+        } else if (status.health() == Health.DIVERGED
+                || status.cluster() == ClusterHealth.RED && status.leaderId() != 0) {
+            return Optional.of(" has executed the log differently from others; keep all"
+                    + " directories, and read docs/operate/repair.md#members-disagree");
+        }
+        final History history = one.membersOf(shard).history();
+        return answers.stream().flatMap(other -> Stream.ofNullable(
+                switch (history.relationTo(other.membersOf(shard).history())) {
+                    case FOREIGN -> " and member " + other.member().id() + " belong to different"
+                            + " clusters with the same cluster.id; check their addresses";
+                    case RIVAL -> " and member " + other.member().id() + " were kept by different"
+                            + " runs of \"quorate recover\", and both take writes; stop the members"
+                            + " of the history that you give up";
+                    case SAME, REPLACES, REPLACED -> null;
+                })).findFirst();
     }
 
     /** Throws if a member has refused its newest list of keys. */

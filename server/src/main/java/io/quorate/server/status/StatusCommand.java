@@ -17,7 +17,8 @@ import picocli.CommandLine.Command;
         entry in its log.
 
         A sharded cluster has one line for each shard. GREEN means that all voters have every
-        committed entry, YELLOW that a copy is missing or behind, and RED that there is no leader.
+        committed entry, YELLOW that a copy is missing or behind, and RED that there is no leader
+        or that members disagree.
 
         Standard error shows the members' TCP ports for clients, which members keep the cluster from
         being GREEN and why, and the progress of a member that is loading a snapshot. For each shard
@@ -25,7 +26,7 @@ import picocli.CommandLine.Command;
         missing, the recover command for that member.
 
         Exits with code 5 if no member names a leader, with 6 if there is a leader but a member does
-        not answer, and with 11 if a member refuses its list of keys.
+        not answer, with 11 if a member refuses its list of keys, and with 12 if members disagree.
 
         The answer of --json has these fields. A value that is not known is null.
           shards      for each shard: shard, health and leader; without a leader also mostComplete,
@@ -69,6 +70,7 @@ public final class StatusCommand extends ClientVerb {
             out.note("a running member also shows as unreachable unless it and this client list"
                     + " each other's keys; check its log");
         }
+        status.requireAgreement();
         status.requireLeadersAndMembers();
         status.requireCurrentKeyLists();
     }

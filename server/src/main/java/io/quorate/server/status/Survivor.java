@@ -1,5 +1,6 @@
 package io.quorate.server.status;
 
+import io.quorate.internal.frames.History;
 import io.quorate.internal.raft.LastResort;
 import io.quorate.node.MemberStatus;
 import io.quorate.port.Remains;
@@ -32,14 +33,13 @@ public record Survivor(int id, LogEnd end, long term, int leaderId, Configuratio
 
     /** Whether the two logs are known to be of different clusters, as after different restores. */
     boolean isForeignTo(final Survivor other) {
-        final long own = members.clusterIdentity();
-        final long its = other.members.clusterIdentity();
-        return own != 0 && its != 0 && own != its;
+        return members.history().relationTo(other.members.history()) == History.Relation.FOREIGN;
     }
 
     /** Whether this log has gone on after a recovery that the other one lacks. */
     boolean hasReplaced(final Survivor other) {
-        return members.recoveries() > other.members.recoveries() && !members.isForced();
+        return members.history().relationTo(other.members.history()) == History.Relation.REPLACES
+                && !members.isForced();
     }
 
     /** Whether the other's log names another disk for this member than its own log does. */

@@ -1,15 +1,10 @@
 package io.quorate.internal.sim.clients;
 
-import io.quorate.internal.node.parts.NodeDescription;
 import io.quorate.internal.sim.checks.InvariantChecker;
-import io.quorate.internal.sim.cluster.SimulatedNode;
 import io.quorate.internal.sim.cluster.SimulationContext;
 import io.quorate.internal.sim.events.RuleViolation;
 import io.quorate.internal.sim.settings.SeededRandom;
 import io.quorate.node.Outcome;
-import io.quorate.node.SnapshotPolicy;
-import io.quorate.port.StateMachine;
-import io.quorate.raft.Configuration;
 import io.quorate.sim.Fault;
 import java.util.EnumMap;
 import java.util.Map;
@@ -20,7 +15,7 @@ import java.util.stream.IntStream;
  * several call timeouts. Most of that capacity must still be answered, and hardly any call may end
  * in doubt.
  */
-public final class OverloadRun implements SimulationContext.ProcessSetup {
+public final class OverloadRun {
     private static final int WINDOW = 64;
     private static final int EXCESS = 10;
     private static final int TIMEOUTS = 4;
@@ -40,21 +35,15 @@ public final class OverloadRun implements SimulationContext.ProcessSetup {
         this.random = random;
         applyNs = sim.cluster.electionNsMax() / 20;
         checks.allowLostWrites();                        // these commands have no numbers
-        sim.processSetup = this;
         sim.machines = node -> (_, _, _, _, _) -> {
             node.clock().spend(applyNs);
             return 0;
         };
-        sim.founders = Configuration.ofVoters(
-                IntStream.rangeClosed(1, sim.cluster.nodes()).boxed().toList());
-        sim.createNodes(random);
+        sim.startCalm(random);
     }
 
     /** Measures the capacity with a burst that fits, and then exceeds it. */
     public void run() {
-        sim.isHealed = true;
-        sim.network.heal();
-        sim.nodes.forEach(SimulatedNode::start);
         process = new ClientProcess(sim, random.fork(), 2 * sim.cluster.electionNsMax(),
                 20 * sim.cluster.electionNsMax(), WINDOW);
         while (answered() == 0) {
@@ -102,15 +91,5 @@ public final class OverloadRun implements SimulationContext.ProcessSetup {
 
     private int answered() {
         return ends.getOrDefault(Outcome.COMMITTED, 0);
-    }
-
-    @Override
-    public StateMachine wrap(final SimulatedNode node, final StateMachine machine) {
-        return machine;
-    }
-
-    @Override
-    public void configure(final SimulatedNode node, final NodeDescription parts) {
-        parts.snapshots = SnapshotPolicy.OFF;
     }
 }

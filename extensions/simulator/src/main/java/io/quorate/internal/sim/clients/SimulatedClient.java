@@ -76,7 +76,8 @@ public final class SimulatedClient {
             nextLoss = next -> false;
             return true;
         }
-        return isUnnotified && request.correlation() == LeaderNotice.POLL;
+        return isUnnotified && request.correlation() == LeaderNotice.POLL
+                && request.clusterIdentity() != 0;
     }
 
     // ---- during the faults ----------------------------------------------------------------------

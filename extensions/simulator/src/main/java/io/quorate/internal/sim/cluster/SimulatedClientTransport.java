@@ -70,6 +70,11 @@ public final class SimulatedClientTransport extends InMemoryClientTransport
         isSwallowed = requests;
     }
 
+    /** Lets the address of the member with its id lead to a node of another cluster. */
+    public void misroute(final SimulatedNode stranger) {
+        routes.get(stranger.id() - 1).stranger = stranger;
+    }
+
     @Override
     public boolean connect(final int member) {
         return routes.get(member - 1).connect();
@@ -131,6 +136,7 @@ public final class SimulatedClientTransport extends InMemoryClientTransport
     final class Route {
         private final int member;
         private ClientConnection connection;             // null until the client has one
+        private SimulatedNode stranger;                  // answers in the member's place; or null
         private boolean isConnecting;
         private long stalledUntilNs;
         private int breaks;
@@ -148,7 +154,7 @@ public final class SimulatedClientTransport extends InMemoryClientTransport
         }
 
         private void finishConnecting() {
-            final SimulatedNode node = sim.node(member);
+            final SimulatedNode node = stranger != null ? stranger : sim.node(member);
             if (node.isUp() && !node.isPaused() && !isStalled()) {
                 isConnecting = false;
                 connection = new ClientConnection(sim, this, node::wakeSoon, wakeClient);

@@ -9,6 +9,7 @@ import io.quorate.internal.sim.settings.RunParameters;
 import io.quorate.internal.sim.settings.SeededRandom;
 import io.quorate.node.HealthLimits;
 import io.quorate.node.IngressConfig;
+import io.quorate.node.SnapshotPolicy;
 import io.quorate.port.DiskProbe;
 import io.quorate.port.StateMachine;
 import io.quorate.raft.Configuration;
@@ -23,6 +24,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -61,7 +63,8 @@ public final class SimulationContext {
     /** Sees what the nodes do; set before the first one starts. */
     public ClusterObserver observer;
     /** Adds to each process that starts; set before the first one does. */
-    public ProcessSetup processSetup;
+    public ProcessSetup processSetup = new ProcessSetup() {
+    };
     /** Called after each duty cycle that a node survives. */
     public Consumer<SimulatedNode> afterCycle = node -> {};
     /** Whether members come and go in this run. */
@@ -90,6 +93,16 @@ public final class SimulationContext {
         trace = new Trace(time, traceListener);
         settings = new MemberSettings(this);
         network = new SimulatedNetwork(this, random.fork());
+    }
+
+    /** Creates and starts a cluster of equal voters, to which no fault happens. */
+    public void startCalm(final SeededRandom random) {
+        founders = Configuration.ofVoters(
+                IntStream.rangeClosed(1, cluster.nodes()).boxed().toList());
+        createNodes(random);
+        isHealed = true;
+        network.heal();
+        nodes.forEach(SimulatedNode::start);
     }
 
     /** Creates the members without starting them. */
@@ -228,9 +241,13 @@ public final class SimulationContext {
     /** Adds checks and faults to a process that starts. */
     public interface ProcessSetup {
         /** Returns the state machine that the process runs in place of {@code machine}. */
-        StateMachine wrap(SimulatedNode node, StateMachine machine);
+        default StateMachine wrap(final SimulatedNode node, final StateMachine machine) {
+            return machine;
+        }
 
         /** Adds to the parts that the process will be built from. */
-        void configure(SimulatedNode node, NodeDescription parts);
+        default void configure(final SimulatedNode node, final NodeDescription parts) {
+            parts.snapshots = SnapshotPolicy.OFF;        // a plain state machine has none
+        }
     }
 }

@@ -17,10 +17,8 @@ import io.quorate.node.Outcome;
 import io.quorate.node.ReadLevel;
 import io.quorate.node.SnapshotPolicy;
 import io.quorate.port.StateMachine;
-import io.quorate.raft.Configuration;
 import io.quorate.sim.Fault;
 import java.util.function.BooleanSupplier;
-import java.util.stream.IntStream;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -36,6 +34,7 @@ public final class DivergenceRun implements SimulatedClientGroup, SimulationCont
 
     private final SimulationContext sim;
     private final SeededRandom random;
+    private final int victimId;
     private final SimulatedNode victim;
     private Difference stored;                           // in the victim's directory
     private boolean isToDiverge;
@@ -53,17 +52,13 @@ public final class DivergenceRun implements SimulatedClientGroup, SimulationCont
         sim.processSetup = this;
         sim.clients.add(this);
         sim.machines = Counter::new;
-        sim.founders = Configuration.ofVoters(
-                IntStream.rangeClosed(1, sim.cluster.nodes()).boxed().toList());
-        sim.createNodes(random);
-        victim = sim.anyNode(random);
+        victimId = 1 + random.below(sim.cluster.nodes());
+        sim.startCalm(random);
+        victim = sim.node(victimId);
     }
 
     /** Runs it, and throws if the members react wrongly. */
     public void run() {
-        sim.isHealed = true;
-        sim.network.heal();
-        sim.nodes.forEach(SimulatedNode::start);
         keepAsking();
         await("a first comparison", () -> sim.nodes.stream()
                 .allMatch(node -> node.raft().comparison().agreedIndex() > 0));
@@ -85,7 +80,7 @@ public final class DivergenceRun implements SimulatedClientGroup, SimulationCont
     }
 
     private boolean isVictim(final SimulatedNode node) {
-        return node.id() == victim.id() && sim.nodes.size() > 2;
+        return node.id() == victimId && sim.nodes.size() > 2;
     }
 
     /** Stops so many followers that each commit needs the victim. */
@@ -139,14 +134,9 @@ public final class DivergenceRun implements SimulatedClientGroup, SimulationCont
     }
 
     @Override
-    public StateMachine wrap(final SimulatedNode node, final StateMachine machine) {
-        return machine;
-    }
-
-    @Override
     public void configure(final SimulatedNode node, final NodeDescription parts) {
         parts.snapshots = SnapshotPolicy.OFF;            // or it could miss the leader's entries
-        if (node.id() == victim.id()) {
+        if (node.id() == victimId) {
             parts.divergence = stored;
             parts.onDiverged = where -> stored = where;
         }
@@ -164,7 +154,7 @@ public final class DivergenceRun implements SimulatedClientGroup, SimulationCont
         @Override
         public int apply(final long index, final DirectBuffer command, final int offset,
                 final int length, final MutableDirectBuffer reply) {
-            count = count + 2 | (isToDiverge && node.id() == victim.id() ? 1 : 0);
+            count = count + 2 | (isToDiverge && node.id() == victimId ? 1 : 0);
             return query(command, offset, length, reply);
         }
 

@@ -8,6 +8,7 @@ import io.quorate.internal.messages.SnapshotBuilder;
 import io.quorate.internal.raft.BackupRestoreBootstrap;
 import io.quorate.internal.raft.LastResort;
 import io.quorate.internal.sim.checks.InvariantChecker;
+import io.quorate.internal.sim.clients.NewClients;
 import io.quorate.internal.sim.cluster.DamagedStart;
 import io.quorate.internal.sim.cluster.OldBuildSimulator.Build;
 import io.quorate.internal.sim.cluster.SimulatedClientGroup;
@@ -169,6 +170,12 @@ public final class RecoveryRun {
                         >= survivors.get(0).raft().term())) {
             throw new RuleViolation("I14 one history: members that were left out have disturbed {},"
                     + " or learned its term: {}", before, sim.describe());
+        }
+        // A recovery before the first identity leaves two clusters, which no client can rank.
+        final long identity = survivors.get(0).raft().cluster().identity();
+        if (leftOut.stream().allMatch(node -> node.isUp()
+                && node.raft().cluster().identity() == identity)) {
+            new NewClients(sim, random).requireLeaderAmong(survivors);
         }
     }
 
@@ -401,7 +408,8 @@ public final class RecoveryRun {
     /** Restores a stopped member into the cluster of that identity. */
     private static void restoreDisk(final SimulatedNode node, final Snapshot backup,
             final long identity) {
-        final BackupRestoreBootstrap start = new BackupRestoreBootstrap(node.config(), identity);
+        final BackupRestoreBootstrap start = new BackupRestoreBootstrap(node.config(), identity, 0,
+                identity % 3 == 0 ? identity * node.id() : 0);     // as with a name, or without
         final SnapshotBuilder builder = start.copy(backup, RunParameters.CLUSTER_ID);
         final DiskContent disk = new DiskContent(identity + 2L * node.id());
         final MemorySnapshot snapshot = new MemorySnapshot(RunParameters.CLUSTER_ID,
