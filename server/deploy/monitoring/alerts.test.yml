@@ -122,6 +122,19 @@ tests:
         exp_samples:
           - {labels: '{alertname="QuorateMemberUnhealthy",instance="m1"}', value: 1}
 
+  - name: a member has diverged
+    interval: 1m
+    input_series:
+      - {series: 'quorate_member_health{job="quorate",instance="m1",group="cluster 1",member="1"}', values: '0x9 4x50'}
+      - {series: 'quorate_divergence{job="quorate",instance="m1",group="cluster 1",member="1"}', values: '0x9 3x50'}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 9m
+      - expr: *firing
+        eval_time: 20m
+        exp_samples:
+          - {labels: '{alertname="QuorateMembersDisagree",instance="m1"}', value: 1}
+
   - name: elections keep coming
     interval: 1m
     input_series:
