@@ -18,6 +18,7 @@ final class KnownMember {
     volatile History history;            // in its newest message; null if unknown or outdated
     Configuration list = Configuration.EMPTY;    // its members, until the client has chosen
     boolean isRefusing;                  // connections; likewise
+    volatile boolean isEmpty;            // it has answered that its log names no members
     int incarnation;                     // of its process; 0 before its first message
     int breaks;                          // of connections to it
     boolean hasEnded;                    // its process

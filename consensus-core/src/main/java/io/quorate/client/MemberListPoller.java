@@ -142,23 +142,25 @@ final class MemberListPoller {
         from.pollDueNs = members.nowNs + PERIOD_NS;
         final boolean isNews = reply.index() > configurationIndex
                 || reply.index() != configurationIndex && reply.leaderId() == from.id;
-        if (reply.outcome() == Outcome.NOT_LEADER.code()) {
+        from.isEmpty = reply.outcome() == Outcome.NOT_LEADER.code();
+        if (from.isEmpty) {
             onEmptyMember(reply);
         } else if (isNews && reply.index() > 0 && reply.outcome() == Outcome.ANSWERED.code()) {
             configurationIndex = reply.index();
             final Configuration newest = configurationIn(reply);
             voterCount = votersOf(newest);
             if (learning != Learning.NOTHING) {
-                follow(newest);
+                follow(newest, reply.leaderId() == 0);
             }
         }
     }
 
-    private void follow(final Configuration configuration) {
+    /** The list of a member without a leader may be so old that one of its observers leads. */
+    private void follow(final Configuration configuration, final boolean isLeaderless) {
         members.all.removeIf(
                 known -> known.given == null && configuration.member(known.id) == null);
         for (final Configuration.Member member : configuration.members()) {
-            if (member.isVoter() || members.find(member.id()) != null) {
+            if (member.isVoter() || isLeaderless || members.find(member.id()) != null) {
                 members.learn(member.id(), member.address());
             }
         }

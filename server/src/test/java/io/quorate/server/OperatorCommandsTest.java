@@ -194,8 +194,8 @@ class OperatorCommandsTest {
         final Path file = file(1, 2);
         Eventually.until("an answer of the empty member", () -> {
             final String said = client(file, "members add 2 " + address(2) + " --timeout 1s");
-            assertSays("5 ", "member 1 at " + address(1) + " does not answer", said);
-            return said.contains("member 2 at " + address(2) + " has no cluster log yet");
+            assertSays("5 ", "member 1 at " + address(1) + ", which ", said);
+            return said.contains("member 2 at " + address(2) + ", which has no cluster log yet");
         });
         launch(1, 1);
 

@@ -149,9 +149,24 @@ class PlanTest {
         assertEquals(Files.readString(home.resolve("paper.toml")),
                 Files.readString(latest().resolve("plan.toml")));
         assertTrue(said("report", "--format", "latex", "--lines", "election-timeout")
-                .contains("election (ms), election-timeout=5..10 heartbeats"));
+                .contains("{election (ms)\\\\ election-timeout=5..10 heartbeats}"));
         assertTrue(said("run", home.resolve("paper.toml").toString(), "trials=11", "--dry-run")
                 .contains("10 forks to measure"));
+    }
+
+    @Test
+    @Tag("ci")
+    void aValueThatWasTriedAloneIsNotMeasuredAgainUnlessAFreshRunCameAfterIt() throws IOException {
+        final String plan = file(SIMULATED + "heartbeat = '10ms'");
+        said("run", plan);
+        said("run", plan, "heartbeat=20ms");
+
+        final String both = said("run", plan, "heartbeat=10ms,20ms");
+
+        assertTrue(both.contains(" 0 forks to measure") && both.contains("added later"), both);
+        said("run", plan, "--fresh");
+        assertTrue(said("run", plan, "heartbeat=10ms,20ms", "--dry-run")
+                .contains("4 forks to measure"));
     }
 
     @Test

@@ -35,7 +35,7 @@ class ClusterStatusTest {
     private static MemberShardStatuses member(final int id, final int leader,
             final MemberRole role, final Loading loading) {
         return new MemberShardStatuses(new Peer(id, "host:" + id),
-                List.of(status(id, leader, role, loading, 7)), null, Map.of());
+                List.of(status(id, leader, role, loading, 8)), null, Map.of());
     }
 
     private static MemberStatus status(final int id, final int leader, final MemberRole role,
@@ -44,7 +44,7 @@ class ClusterStatusTest {
                 Health.HEALTHY, leader == 0 ? ClusterHealth.RED : ClusterHealth.YELLOW, 1,
                 new MemberStatus.Positions(1, 1, 1, 1, 1, 0, 1), UpgradeState.UPGRADED,
                 MemberStatus.StateSize.UNKNOWN, loading, "1.2.3",
-                new MemberStatus.Formats(7, format), 1, 1);
+                new MemberStatus.Formats(8, format), 1, 1);
     }
 
     /** Returns the notes for a single member whose shards use these formats. */
@@ -114,11 +114,11 @@ class ClusterStatusTest {
     void theWayBackToTheOldBuildIsOfferedOnlyWhileNoShardIsUpgraded() {
         assertEquals("the cluster is not upgraded, so members can still go back to the old build,"
                 + " unless an earlier \"upgrade\" was interrupted; to finish the upgrade, run"
-                + " \"quorate client FILE upgrade\"", notesOnFormats(6, 6));
+                + " \"quorate client FILE upgrade\"", notesOnFormats(7, 7));
         assertEquals("the cluster is partly upgraded, so no member can go back to the old build;"
                 + " to finish the upgrade, run \"quorate client FILE upgrade\"",
-                notesOnFormats(7, 6));
-        assertEquals("", notesOnFormats(7, 7));
+                notesOnFormats(8, 7));
+        assertEquals("", notesOnFormats(8, 8));
     }
 
     @Test
