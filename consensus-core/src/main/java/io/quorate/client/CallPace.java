@@ -16,6 +16,8 @@ final class CallPace {
     private long pressedNs;              // when a call last waited or was refused
     private int answers;
     private double lastNs;               // for each call in the last span; 0 if there was none
+    private long slowestNs;              // from sending to the answer, in the present span
+    private long slowestBeforeNs;        // and in the last
     private double eachNs;               // 0 while it is not known
 
     CallPace(final long callNs) {
@@ -27,13 +29,16 @@ final class CallPace {
         pressedNs = nowNs;
         if (!isMeasuring) {
             isMeasuring = true;
+            slowestNs = 0;
             beganNs = nowNs;
             answers = 0;
         }
     }
 
-    void onAnswer() {
+    /** Records the answer to a request that was sent so long ago. */
+    void onAnswer(final long tookNs) {
         answers++;
+        slowestNs = Math.max(slowestNs, tookNs);
     }
 
     /** Ends a span that is over. Call it in each cycle. */
@@ -46,6 +51,8 @@ final class CallPace {
             final double measuredNs = (double) (nowNs - beganNs) / answers;
             eachNs = Math.min(lastNs, measuredNs);
             lastNs = measuredNs;
+            slowestBeforeNs = slowestNs;
+            slowestNs = 0;
             beganNs = nowNs;
             answers = 0;
         }
@@ -54,5 +61,18 @@ final class CallPace {
     /** Returns how long so many calls take; 0 if that is not known. */
     long ofNs(final int calls) {
         return (long) (eachNs * calls);
+    }
+
+    /**
+     * Returns how long the answer to a request may take, which also depends on the calls of other
+     * clients; 0 if the cluster keeps up.
+     */
+    long answerNs() {
+        return !isMeasuring ? 0 : lastNs == 0 ? slowestNs : Math.max(slowestNs, slowestBeforeNs);
+    }
+
+    /** Whether calls have lately waited for others. */
+    boolean isPressed() {
+        return isMeasuring;
     }
 }

@@ -103,7 +103,8 @@ final class ClientSession {
     }
 
     private boolean takesNext(final WaitingCalls waiting, final long nowNs) {
-        return window.size() < unansweredMax && waiting.hasDue(window.size(), nowNs);
+        return window.size() < unansweredMax && window.allowsMore()
+                && waiting.hasDue(window.size(), nowNs);
     }
 
     /** Moves waiting commands into the window, and sends what is due; returns how much. */

@@ -111,7 +111,7 @@ final class ClusterConnection {
             // Calls end in time even if the channel fails.
             work += sessionless.expire(now);
             waiting.expire(window.size(), now);
-            window.expire(now);
+            window.expire(waiting, now);
             work += broadcasts.isEmpty() ? 0 : broadcasts.doWork(target);
         }
         if (members.choice.conflict() != null) {
@@ -274,7 +274,8 @@ final class ClusterConnection {
         noteProgress(call.sentNs);
         if (outcome == Outcome.COMMITTED || outcome == Outcome.ANSWER_TOO_LONG) {
             retryDelay.reset();
-            waiting.onAnswer(nowNs);
+            waiting.onAnswer(call, nowNs);
+            window.onExecuted();
             window.batchLimit.onAcknowledged(CommandRun.lengthOf(call.length));
             call.done(outcome, reply);
             window.removeAnswered();
@@ -305,6 +306,7 @@ final class ClusterConnection {
             if (outcome == Outcome.OVERLOADED) {
                 call.overloaded(reply);
                 waiting.pace.onPressure(nowNs);
+                window.onOverload(seq);
             }
             window.refused(seq, outcome == Outcome.OUT_OF_SEQUENCE);
             retryAfter(outcome, reply);

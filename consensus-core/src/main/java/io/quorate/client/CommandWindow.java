@@ -15,14 +15,21 @@ import org.agrona.BitUtil;
  * and all of them are resent at once, without waiting for the other refusals. Each time the window
  * goes back a new round begins. A refusal counts only if it is of the round in which its command
  * was sent last.
+ *
+ * <p>After a refusal for overload, only as many are sent as the leader had accepted, and slowly
+ * more. Resending all would leave many in doubt that were never executed.
  */
 final class CommandWindow {
+    private static final int ANSWERS_PER_STEP = 8;
+
     final BatchLimit batchLimit = new BatchLimit();
     private final Call[] calls;          // by number, modulo a power of two
     private long first = 1;
     private long next = 1;
     private long due = 1;
     private long round = 1;
+    private int allowed = Integer.MAX_VALUE;     // commands under way, since an overload
+    private int executed;                        // since that has last risen
 
     /** A window of that many commands. */
     CommandWindow(final int capacity) {
@@ -78,14 +85,32 @@ final class CommandWindow {
         while (due < next && call(due).isDone) {
             due++;
         }
-        return due < next ? due : 0;
+        return isDue(due) ? due : 0;
     }
 
     /**
      * Returns whether command {@code seq} is due to be sent, and so can join the current message.
      */
     boolean isDue(final long seq) {
-        return seq >= due && seq < next && !call(seq).isDone;
+        return seq >= due && seq < next && seq - first < allowed && !call(seq).isDone;
+    }
+
+    /** Whether a further command could be sent at once, as far as overload is concerned. */
+    boolean allowsMore() {
+        return size() < allowed;
+    }
+
+    /** Records that the leader had no room for command {@code seq}. */
+    void onOverload(final long seq) {
+        allowed = Math.clamp(seq - first, 1, allowed);
+    }
+
+    /** Records that a command was executed. */
+    void onExecuted() {
+        if (allowed < calls.length && ++executed >= Math.min(allowed, ANSWERS_PER_STEP)) {
+            executed = 0;
+            allowed++;
+        }
     }
 
     /** Records that the first command that was due was sent. */
@@ -122,12 +147,14 @@ final class CommandWindow {
         due = Math.max(due, first);
     }
 
-    /** Fails the commands whose deadline has passed. */
-    void expire(final long nowNs) {
+    /** Fails the commands whose deadline has passed, or would pass during another attempt. */
+    void expire(final WaitingCalls waiting, final long nowNs) {
         for (long seq = first; seq < next; seq++) {
-            if (nowNs - call(seq).deadlineNs >= 0) {
-                call(seq).giveUp(Outcome.NOT_LEADER);
-            } else if (!call(seq).isUrgent()) {          // only those have overtaken older ones
+            if (nowNs - call(seq).deadlineNs >= 0 || call(seq).isNotExecuted()
+                    && waiting.isTooLateToSend(call(seq), nowNs)) {
+                waiting.expire(call(seq));
+            } else if (!call(seq).isUrgent()             // only those have overtaken older ones
+                    && !waiting.isTooLateToSend(call(seq), nowNs)) {
                 break;
             }
         }

@@ -27,7 +27,7 @@ final class KnownMember {
     long pollDueNs;
     boolean isAsked;                     // by a poll, since askedNs, and has sent nothing since
     long askedNs;
-    boolean isPolled;                    // before its first request
+    boolean isPollSent;                  // the newest one
     int failedTries;                     // of addresses
 
     // ---- how it has served this client; MemberTable writes it ----

@@ -112,24 +112,25 @@ final class MemberListPoller {
                 > responseNs << Math.min(member.failedTries / 2, DOUBLINGS_MAX);
     }
 
-    /** Polls a member before its first request; returns false if that is not possible yet. */
-    boolean pollOnce(final KnownMember member) {
-        member.isPolled = member.isPolled || member.messages > 0 || poll(member);
-        return member.isPolled;
+    /** Polls a member that has never answered, if that is due. */
+    void pollFirst(final KnownMember member) {
+        if (!member.isAsked || members.nowNs - member.pollDueNs >= 0
+                || !member.isPollSent && transport.connect(member.id)) {
+            poll(member);
+        }
     }
 
-    /** A poll without an answer is repeated, ever more seldom. Returns whether it was sent. */
-    private boolean poll(final KnownMember member) {
+    /** A poll without an answer is repeated, ever more seldom. */
+    private void poll(final KnownMember member) {
         if (!member.isAsked) {
             member.isAsked = true;
             member.isAnswering = false;
             member.askedNs = members.nowNs;
         }
-        final boolean isSent =
+        member.isPollSent =
                 transport.connect(member.id) && transport.send(member.id, request, NOTHING, 0, 0);
-        member.pollDueNs = members.nowNs + (isSent
+        member.pollDueNs = members.nowNs + (member.isPollSent
                 ? Math.min(PERIOD_NS, DELAY_NS + members.nowNs - member.askedNs) : CONNECTING_NS);
-        return isSent;
     }
 
     // ---- learning -------------------------------------------------------------------------------

@@ -270,8 +270,10 @@ final class MemberTable {
         final StringJoiner text = new StringJoiner(", ", "asked: ", "");
         for (final KnownMember member : all) {
             final String last = switch (relationOf(member)) {
-                case SAME, REPLACES -> member.isEmpty && member.failures == 0
-                        ? "has no cluster log yet" : member.said;
+                case SAME, REPLACES -> choice.believed() == null && member.history != null
+                        ? "is not believed until the other addresses have had time to answer"
+                        : member.isEmpty && member.failures == 0
+                                ? "has no cluster log yet" : member.said;
                 case REPLACED -> "has its data from before \"quorate recover\"";
                 case RIVAL -> "is skipped because another \"quorate recover\" has kept it";
                 case FOREIGN -> "is skipped because it belongs to another cluster with the same"

@@ -25,9 +25,10 @@ import org.agrona.DirectBuffer;
  * Connects a client to the members over a network, and writes what it sees of them into the
  * client's {@link MemberTable}. It drops what is not a valid reply of this cluster.
  *
- * <p>A new client polls a member before its first request, so the {@link ClusterChoice} usually
- * costs no round trip. If that one answer does not decide, it polls all members, and sends and
- * believes nothing else meanwhile. Later it changes only to a history that replaces its own.
+ * <p>A new client polls a member before its first request, which could take effect in the wrong
+ * cluster. If that one answer does not decide the {@link ClusterChoice}, it polls all members, and
+ * sends and believes nothing else meanwhile. Later it changes only to a history that replaces its
+ * own.
  */
 final class NetworkChannel implements Channel {
     private static final int LIMIT = 256;
@@ -75,7 +76,7 @@ final class NetworkChannel implements Channel {
     public boolean send(final int member, final ClientRequest request, final DirectBuffer body,
             final int offset, final int length) {
         if (isSentOnce(request.kind()) && members.find(member).hasTwoAddresses()
-                && !isAnswering(member) || !mayAsk(members.find(member), request.kind())) {
+                && !isAnswering(member) || !mayAsk(members.find(member))) {
             return false;
         }
         if (request.kind() == ClientRequest.CHANGE) {
@@ -90,12 +91,14 @@ final class NetworkChannel implements Channel {
         return believed == null ? History.UNKNOWN : believed;
     }
 
-    /** A request that is not safe to repeat waits for the answer to the poll. */
-    private boolean mayAsk(final KnownMember member, final int kind) {
+    /** Until there is a choice, only a member without an identity gets more than a poll. */
+    private boolean mayAsk(final KnownMember member) {
         if (members.choice.believed() != null || settings.members().size() < 2) {
             return true;
+        } else if (!isChoosing && member.messages == 0) {
+            poller.pollFirst(member);
         }
-        return !isChoosing && poller.pollOnce(member) && (member.messages > 0 || !isSentOnce(kind));
+        return !isChoosing && member.messages > 0;
     }
 
     private static boolean isSentOnce(final int kind) {
@@ -173,7 +176,6 @@ final class NetworkChannel implements Channel {
     /** A member forgets a client with its connection, just as it does when it restarts. */
     private void onForgottenBy(final KnownMember member) {
         member.hasLostRequests = true;
-        member.isPolled = false;
         poller.askNow(member);
     }
 
@@ -327,7 +329,6 @@ final class NetworkChannel implements Channel {
     @Override
     public void forgetRestart(final int id) {
         final KnownMember member = members.find(id);
-        member.isPolled = false;
         member.hasLostRequests = false;
         member.hasEnded = member.hasEnded && !links.isWatching(id);
     }

@@ -133,7 +133,7 @@ final class SessionlessCalls {
         reads -= call.kind == CallKind.READ ? 1 : 0;
         if (call.kind == CallKind.READ && outcome == Outcome.ANSWERED) {     // refusals are short
             replyBytes = Math.max(reply.bodyLength(), replyBytes - replyBytes / DECAY);
-            dueReads.onAnswer(nowNs);
+            dueReads.onAnswer(call, nowNs);
         }
         if (call.isDone) {
             return true;
@@ -243,12 +243,12 @@ final class SessionlessCalls {
     /** Fails the calls whose deadline has passed; returns how many. */
     int expire(final long nowNs) {
         final int before = size();
-        dueReads.expire(reads, nowNs);
-        if (before == 0 && earlier.isEmpty()) {
-            return 0;
-        }
         if (!earlier.isEmpty() || !runningUntilNs.isEmpty()) {
             expireAttempts(nowNs);
+        }
+        dueReads.expire(reads, nowNs);
+        if (before == 0) {
+            return 0;
         }
         unanswered.values().removeIf(call -> {
             final boolean isOver = hasExpired(call, nowNs);
@@ -273,9 +273,12 @@ final class SessionlessCalls {
         });
     }
 
-    private static boolean hasExpired(final Call call, final long nowNs) {
+    private boolean hasExpired(final Call call, final long nowNs) {
         final boolean isOver = call.isDone || nowNs - call.deadlineNs >= 0;
-        if (isOver && !call.isDone) {
+        if (isOver && !call.isDone && call.kind == CallKind.READ) {
+            call.forgetAttempts();
+            dueReads.expire(call);
+        } else if (isOver && !call.isDone) {
             call.giveUp(Outcome.NOT_LEADER);
         }
         return isOver;

@@ -35,7 +35,8 @@ final class WaitingCalls {
     /** Adds or refuses a new call, while {@code underWay} others are sent and unanswered. */
     void add(final Call call, final int underWay, final long nowNs) {
         if (isServed && !call.isUrgent()
-                && pace.ofNs(size() + underWay) > callNs - callNs / SPARE_ON_ARRIVAL) {
+                && pace.ofNs(1) > 0 && pace.ofNs(size() + underWay)
+                        > call.deadlineNs - nowNs - callNs / SPARE_ON_ARRIVAL) {
             pace.onPressure(nowNs);
             refuse(call);
         } else {
@@ -60,12 +61,28 @@ final class WaitingCalls {
     /** Whether the next call may be sent behind so many others. */
     boolean hasDue(final int underWay, final long nowNs) {
         return !urgent.isEmpty() || !ordinary.isEmpty() && !isLate(underWay, nowNs)
-                && pace.ofNs(underWay) <= Math.max(0,
-                        UNDER_WAY_PER_SPARE * spareNs(underWay, nowNs));
+                && pace.ofNs(underWay) <= UNDER_WAY_PER_SPARE * Math.clamp(spareNs(underWay, nowNs),
+                        0, callNs);
     }
 
     private boolean isLate(final int underWay, final long nowNs) {
-        return pace.ofNs(1) > 0 && spareNs(underWay, nowNs) < callNs / SPARE_ON_ITS_TURN;
+        return pace.ofNs(1) > 0 && spareNs(underWay, nowNs) < callNs / SPARE_ON_ITS_TURN
+                || isTooLateToSend(ordinary.element(), nowNs);
+    }
+
+    /** Whether a call would expire before its answer. That never holds for a new one. */
+    boolean isTooLateToSend(final Call call, final long nowNs) {
+        return pace.answerNs() > 0 && call.deadlineNs - nowNs
+                < Math.min(callNs / 2, pace.answerNs() + callNs / SPARE_ON_ITS_TURN);
+    }
+
+    /** Fails a call that has expired after it had left this queue. */
+    void expire(final Call call) {
+        if (isServed && pace.isPressed()) {
+            call.giveUpAsOverloaded();
+        } else {
+            call.giveUp(Outcome.NOT_LEADER);
+        }
     }
 
     private long spareNs(final int underWay, final long nowNs) {
@@ -91,8 +108,8 @@ final class WaitingCalls {
     }
 
     /** Records that the cluster has answered a call of this kind. */
-    void onAnswer(final long nowNs) {
-        pace.onAnswer();
+    void onAnswer(final Call call, final long nowNs) {
+        pace.onAnswer(nowNs - call.sentNs);
         onBusy(nowNs);
     }
 
@@ -112,7 +129,8 @@ final class WaitingCalls {
         for (int left = urgent.size(); left > 0; left--) {
             final Call call = urgent.remove();
             if (isOver(call, nowNs)) {
-                giveUp(call, Outcome.NOT_LEADER);
+                expire(call);
+                call.release();
             } else {
                 urgent.add(call);
             }

@@ -12,9 +12,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.Set;
-import java.util.SortedMap;
-import java.util.SortedSet;
+import java.util.Spliterator;
 import java.util.WeakHashMap;
 import java.util.stream.IntStream;
 import org.agrona.BitUtil;
@@ -199,14 +199,14 @@ final class CborTreeBuilder {
         if (encoding != Encoding.SNAPSHOT && !type.isSorted()) {
             return false;
         }
-        final boolean isSorted = switch (container) {
-            case SortedSet<?> set -> requireNaturalOrder(set.comparator());
-            case SortedMap<?, ?> map -> requireNaturalOrder(map.comparator());
-            case EnumSet<?> _,EnumMap<?, ?> _ -> true;
-            default -> false;
-        };
+        // Unlike instanceof, this sees through wrappers such as those of Collections.
+        final Spliterator<?> keys = (container instanceof Map<?, ?> map ? map.keySet()
+                : (Collection<?>) container).spliterator();
+        final boolean isSorted = container instanceof EnumSet || container instanceof EnumMap
+                || !(container instanceof List) && keys.hasCharacteristics(Spliterator.SORTED)
+                        && requireNaturalOrder(keys.getComparator());
         if (container instanceof IdentityHashMap || container instanceof WeakHashMap
-                || container instanceof LinkedHashMap<?, ?> map && isCache(map)) {
+                || container instanceof LinkedHashMap && isCache(container)) {
             throw new CodecException("a " + container.getClass().getName() + " that drops, reorders"
                     + " or compares keys in its own way would come back as a plain map; " + COPY);
         }
@@ -223,11 +223,12 @@ final class CborTreeBuilder {
 
     /** Whether a map is in the order of access, which only a trial shows, or may evict entries. */
     @SuppressWarnings("unchecked")
-    private static boolean isCache(final LinkedHashMap<?, ?> map) {
+    private static boolean isCache(final Object map) {
         if (map.getClass() != LinkedHashMap.class) {
             return true;
         }
-        final LinkedHashMap<Object, Object> trial = (LinkedHashMap<Object, Object>) map.clone();
+        final SequencedMap<Object, Object> trial =
+                (SequencedMap<Object, Object>) ((LinkedHashMap<?, ?>) map).clone();
         trial.clear();
         trial.put(1, 1);
         trial.put(2, 2);

@@ -136,14 +136,17 @@ class RefusalTest extends ScriptedClient {
     }
 
     @Test
-    void aCommandRefusedWhileItIsDueAnywayIsResentOnce() {
+    void afterAnOverloadOnlyAsManyAreResentAsTheLeaderHadAcceptedButAtLeastOne() {
         openWithFour();
         for (int place = 2; place <= 5; place++) {
             reply(place, Outcome.OVERLOADED, 3, 0);
         }
         pass(21);
-        assertEquals(List.of("3: 1/1 of 17", "3: 2/1 of 17", "3: 3/1 of 17", "3: 4/1 of 17"),
-                since());
+        assertEquals(List.of("3: 1/1 of 17"), since());
+
+        reply(6, Outcome.COMMITTED, 3, 20);
+        pass(1);
+        assertEquals(List.of("3: 1/1 of 17", "3: 2/2 of 17", "3: 3/2 of 17"), since());
     }
 
     @Test

@@ -8,6 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.quorate.internal.abilities.BuiltInServices;
 import io.quorate.internal.memory.MemoryLog;
 import io.quorate.internal.node.member.NodeAgent;
+import io.quorate.raft.MembershipChange;
+import io.quorate.raft.Refusal;
 import io.quorate.typed.Codec;
 import io.quorate.typed.Command;
 import io.quorate.typed.RefusedException;
@@ -158,6 +160,20 @@ class MembersDisagreeTest {
         deposit(2);
         assertEquals(cluster.lead().raft().lastIndex(),
                 cluster.run(100 * MS).node(cluster.id(wrong)).raft().lastIndex());
+    }
+
+    @Test
+    void aMemberThatHasDivergedIsNeitherMadeTheLeaderNorLeftAsTheOnlyVoter() {
+        final Bank[] banks = banks(3);
+        final int wrong = cluster.id(cluster.aFollower());
+        banks[wrong].balance = 100;
+        deposit(1);
+        final NodeAgent leader = cluster.run(3000 * MS).lead();
+        final MembershipChange change = leader.membership().change();
+
+        assertEquals(Refusal.NO_SUCCESSOR, leader.raft().transfer(wrong));
+        assertEquals(Refusal.QUORUM_LOST, leader.raft()
+                .change(change.remove(wrong % 3 + 1).remove((wrong + 1) % 3 + 1)));
     }
 
     @Test

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.IdentityHashMap;
@@ -51,6 +52,12 @@ class SnapshotOrderTest {
     }
 
     @Test
+    void aWrapperDoesNotHideThatAMapIsSorted() throws Exception {
+        assertInstanceOf(TreeMap.class, restored(new Saved(
+                Collections.synchronizedMap(new TreeMap<>()), List.of()), Encoding.SNAPSHOT).jobs);
+    }
+
+    @Test
     void aCommandIsDecodedAsTheLastReleaseDoes() throws Exception {
         assertInstanceOf(LinkedHashMap.class,
                 restored(new Saved(new TreeMap<>(), List.of()), Encoding.COMPLETE).jobs);
@@ -58,6 +65,7 @@ class SnapshotOrderTest {
 
     static Stream<Map<Long, String>> mapsWithRulesOfTheirOwn() {
         return Stream.of(new TreeMap<>(Comparator.reverseOrder()),
+                Collections.unmodifiableMap(new TreeMap<Long, String>(Comparator.reverseOrder())),
                 new LinkedHashMap<>(4, 1, true), new IdentityHashMap<>());
     }
 

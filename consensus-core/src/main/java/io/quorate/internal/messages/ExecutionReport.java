@@ -8,7 +8,7 @@ import io.quorate.wire.Message;
  * <pre>
  *  0                40       48       56
  *  +----------------+--------+--------+----------+----------+----
- *  |     header     |  term  |   0    | interval | interval | ...  24, in any order
+ *  |     header     |  term  |identity| interval | interval | ...  24, in any order
  *  +----------------+--------+--------+----------+----------+----
  *
  *  +--------+--------+--------+--------+----------+
@@ -24,6 +24,8 @@ public final class ExecutionReport extends Message {
     public static final int INTERVALS = 24;
 
     private static final int DIVERGED = 1;
+    private static final int SILENCED = 2;
+    private static final int IDENTITY = 48;
     private static final int FIRST = 56;                 // offsets for the interval at position 0
     private static final int LAST = 64;
     private static final int LAST_TERM = 72;
@@ -53,9 +55,24 @@ public final class ExecutionReport extends Message {
         return flag(DIVERGED);
     }
 
-    /** Sets {@link #isDiverged}. */
-    public void markDiverged() {
-        putFlag(DIVERGED, true);
+    /** Whether it has stopped answering and leading for that reason. */
+    public boolean isSilenced() {
+        return flag(SILENCED);
+    }
+
+    /** Sets {@link #isDiverged} and {@link #isSilenced}. */
+    public void markDiverged(final boolean isSilenced) {
+        putFlags(DIVERGED | (isSilenced ? SILENCED : 0));
+    }
+
+    /** The identity of the sender's storage. */
+    public long identity() {
+        return getLong(IDENTITY);
+    }
+
+    /** Sets {@link #identity()}. */
+    public void identity(final long identity) {
+        putLong(IDENTITY, identity);
     }
 
     /** Returns the first command of the interval at that position; 0 if there is none. */

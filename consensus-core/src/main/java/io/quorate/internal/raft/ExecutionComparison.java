@@ -17,8 +17,8 @@ import java.util.List;
  * majority must agree on all other intervals too, and none of it may have diverged. Otherwise
  * members whose replies are random could stop one another until none is left.
  * <li>A difference for which neither side has a majority is <i>disputed</i>, and stops nobody. It
- * lasts until one of the two restarts, because later replies can be equal although the states are
- * not.
+ * lasts until this member restarts or the other gets a new disk, because later replies can be equal
+ * although the states are not.
  * </ul>
  * Only the node's thread may call this.
  */
@@ -32,7 +32,7 @@ public final class ExecutionComparison {
     public record Difference(int member, long first, long last) {
     }
 
-    /** What is known of one process of another member. */
+    /** What is known of another member. */
     private static final class Peer {
         private final ExecutionReport report = ExecutionReport.allocated();
         private Difference difference;                   // the first; null if there is none
@@ -44,7 +44,8 @@ public final class ExecutionComparison {
     private final ExecutionReport own;
     private final Peer[] peers = new Peer[MemberSlots.CAPACITY];                 // by slot
     private final long[] supports = new long[MemberSlots.CAPACITY];
-    private boolean stops = true;
+    private boolean isBegun;                             // there is a state machine
+    private boolean stops;
     private long intervals;
     private long agreedIndex;
     private long dueNs;
@@ -63,7 +64,9 @@ public final class ExecutionComparison {
      * @param earlier  where it has diverged in an earlier run; null if it has not
      */
     public void begin(final boolean isToStop, final Difference earlier) {
+        isBegun = true;
         stops = isToStop;
+        own.identity(state.identity());
         if (earlier != null) {
             diverge(earlier);
         }
@@ -81,8 +84,12 @@ public final class ExecutionComparison {
     }
 
     void onReport(final ExecutionReport report, final int slot) {
-        if (peers[slot] == null || peers[slot].report.from() != report.from()
-                || peers[slot].report.incarnation() != report.incarnation()) {
+        final Peer known = peers[slot];
+        // A member that was outvoted remembers that itself, until an operator lets it go on.
+        if (known == null || known.report.from() != report.from()
+                || known.report.identity() != report.identity()
+                || known.report.incarnation() != report.incarnation()
+                        && (known.isOutvoted || known.report.isDiverged())) {
             peers[slot] = new Peer();
         }
         peers[slot].report.buffer().putBytes(0, report.buffer(), 0, report.fixedLength());
@@ -142,19 +149,19 @@ public final class ExecutionComparison {
 
     private void diverge(final Difference where) {
         divergence = where;
-        own.markDiverged();
+        own.markDiverged(stops);
         dueNs = state.nowNs();
     }
 
     /** Sends the report if it is due. One that is lost is replaced by the next. */
     int emit(final Outbound outbound) {
-        if (state.nowNs() - dueNs < 0) {
+        if (!isBegun || state.nowNs() - dueNs < 0 || !state.upgrade.isInLog(FIRST_VERSION)) {
             return 0;
         }
         dueNs = state.nowNs() + REPEAT_NS;
         final List<Configuration.Member> members = state.configuration().members();
         int sent = 0;
-        for (int i = 0; i < members.size() && (intervals > 0 || divergence != null); i++) {
+        for (int i = 0; i < members.size(); i++) {
             final Configuration.Member member = members.get(i);
             if (member.id() != state.id && (member.isVoter() || state.membership.isVoter())) {
                 own.putTerm(state.term());
@@ -177,6 +184,16 @@ public final class ExecutionComparison {
     /** Whether this member must neither answer nor lead, because it has diverged. */
     public boolean isSilenced() {
         return divergence != null && stops;
+    }
+
+    /** Whether that member is known to be silenced, so that it will never lead. */
+    boolean isSilenced(final int id) {
+        for (int slot = 0; slot < state.membership.slots.limit(); slot++) {
+            if (isMember(slot) && peers[slot].report.from() == id) {
+                return peers[slot].report.isSilenced();
+            }
+        }
+        return false;
     }
 
     /**

@@ -88,11 +88,12 @@ final class LeadershipTransfer {
         return null;
     }
 
-    /** Whether a peer is a voter, and remains one if the members are changing. */
+    /** Whether a peer is a voter that can lead, and remains one if the members are changing. */
     private boolean remainsVoter(final ReplicationProgress peer) {
         final Configuration.Member member = state.configuration().member(peer.id);
         return member != null && member.after() == MemberRole.VOTER
-                && state.membership.quorum().includes(peer.slot);
+                && !state.comparison.isSilenced(peer.id) && state.membership.quorum()
+                        .includes(peer.slot);
     }
 
     /** The best healthy voter in contact that may start elections; null if there is none. */

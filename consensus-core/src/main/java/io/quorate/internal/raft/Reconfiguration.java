@@ -122,7 +122,10 @@ final class Reconfiguration {
             return Refusal.TOO_MANY_MEMBERS;
         }
         final Configuration next = change.joint(change.withLearners(current));
-        return keepsQuorum(next, change.newVoters(current), 0, nowNs) ? 0 : Refusal.QUORUM_LOST;
+        final boolean hasLeader = next.members().stream().anyMatch(member ->
+                member.after() == MemberRole.VOTER && !state.comparison.isSilenced(member.id()));
+        return hasLeader && keepsQuorum(next, change.newVoters(current), 0, nowNs) ? 0
+                : Refusal.QUORUM_LOST;
     }
 
     /**

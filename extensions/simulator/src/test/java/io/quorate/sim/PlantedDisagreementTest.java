@@ -30,7 +30,7 @@ class PlantedDisagreementTest {
                 new MessageForger() {
                     @Override
                     boolean isReceived(final SimulatedNode node, final Message header) {
-                        return header.type() != MessageType.EXECUTION_REPORT
+                        return Message.typeOf(header.buffer(), 0) != MessageType.EXECUTION_REPORT
                                 || node.raft().comparison().agreedIndex() == 0;
                     }
                 });

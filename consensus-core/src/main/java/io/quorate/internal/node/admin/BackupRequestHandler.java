@@ -60,6 +60,8 @@ final class BackupRequestHandler {
     OutgoingReply answer(final IncomingRequest request) {
         if (request.length != BackupSnapshotOffer.REQUEST_LENGTH) {
             return OutgoingReply.of(Outcome.UNSUPPORTED);
+        } else if (raft.comparison().isSilenced()) {
+            return OutgoingReply.of(Outcome.NOT_LEADER);
         }
         final long number = request.buffer.getLong(request.offset, LITTLE_ENDIAN);
         final long position =

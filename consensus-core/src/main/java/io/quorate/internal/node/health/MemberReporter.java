@@ -16,6 +16,7 @@ import io.quorate.internal.raft.Raft;
 import io.quorate.internal.raft.ReceivedDamage;
 import io.quorate.internal.raft.StoredDamage;
 import io.quorate.node.ClusterHealth;
+import io.quorate.node.Health;
 import io.quorate.node.NodeCounter;
 import io.quorate.node.NodeCounters;
 import io.quorate.port.GrowingStateMachine;
@@ -126,7 +127,8 @@ public final class MemberReporter {
         final HealthMonitor monitor = health.monitor();
         return new MemberReport(raft.status().standing(), ClusterHealth.of(raft),
                 nowNs - health.leaderSeenNs(), nowNs - committedNs,
-                monitor.health(), nowNs - monitor.sinceNs(),
+                raft.comparison().isSilenced() ? Health.DIVERGED : monitor.health(),
+                nowNs - monitor.sinceNs(),
                 applier.finishedIndex(), monitor.applyNs(), applier.isPaused(raft.commitIndex()),
                 pipeline.reads.waiting(), pipeline.admission.recent(nowNs),
                 raft.founding().answers(), raft.founding().logHolder(),

@@ -90,7 +90,7 @@ final class ExplanationBuilder {
                     + " recover\", but runs with its old data, and is ignored; stop it, keep its"
                     + " directory, and start it with an empty one before you add it", List.of());
         }
-        if (report.health() != Health.HEALTHY) {
+        if (report.health() != Health.HEALTHY && report.health() != Health.DIVERGED) {
             explain.find(HEALTH, report.health() + " for " + time(report.healthNs()), List.of());
         }
         if (report.overload() != null) {
@@ -155,6 +155,8 @@ final class ExplanationBuilder {
             return "cannot lead until it has repaired its log; start all other members, and if they"
                     + " elect no leader, accept its loss as docs/operate/repair.md#accept-the-loss"
                     + " describes";
+        } else if (report.health() == Health.DIVERGED) {
+            return "has diverged, so it cannot lead";
         } else if (self.isDisplaced()) {
             return "is displaced: its own log names another disk for it, so it cannot lead";
         } else if (!self.isVoter()) {

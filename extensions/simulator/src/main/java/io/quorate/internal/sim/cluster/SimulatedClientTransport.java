@@ -28,7 +28,7 @@ public final class SimulatedClientTransport extends InMemoryClientTransport
     private final SeededRandom random;
     private final Runnable wakeClient;
     private final List<Route> routes;
-    private final int capacity;
+    private int capacity;
     private double loss;
     private Predicate<ClientRequest> isSwallowed = request -> false;
 
@@ -68,6 +68,11 @@ public final class SimulatedClientTransport extends InMemoryClientTransport
     /** Loses the requests that match, from now on, without a sign to either end. */
     public void swallow(final Predicate<ClientRequest> requests) {
         isSwallowed = requests;
+    }
+
+    /** Gives all connections the most room, so that they do not limit the rate. */
+    public void widen() {
+        capacity = CAPACITY_MAX;
     }
 
     /** Lets the address of the member with its id lead to a node of another cluster. */
