@@ -20,8 +20,8 @@ public record ChangeAnswer(long code, ChangeState state, int leaderId, String re
 
     private static String remedy(final long code) {
         if (code == Refusal.QUORUM_LOST) {
-            return "too few of the remaining voters are alive; bring them back first, or keep other"
-                    + " voters";
+            return "too few of the remaining voters are alive, or all of them have diverged; bring"
+                    + " them back first, or keep other voters";
         } else if (code == Refusal.CHANGE_IN_FLIGHT) {
             return "another change of members is still in progress; wait, and try again";
         } else if (code == Refusal.STALE_CONFIGURATION) {

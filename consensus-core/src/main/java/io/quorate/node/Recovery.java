@@ -2,6 +2,7 @@ package io.quorate.node;
 
 import io.quorate.internal.node.config.Adapters;
 import io.quorate.internal.node.config.MemberDirectory;
+import io.quorate.internal.node.parts.DivergenceFile;
 import io.quorate.internal.node.parts.ExecutionRecord;
 import io.quorate.internal.raft.LastResort;
 import io.quorate.port.LogStorage;
@@ -72,6 +73,11 @@ public final class Recovery {
             final Set<Integer> survivors) {
         if (survivors.isEmpty()) {
             requireCurrentHistory(config);
+        } else if (DivergenceFile.isIn(config.disk().directory())) {
+            throw new ConfigException("this member has executed the log differently from the"
+                    + " majority, so it would never lead; recover another member, or delete "
+                    + config.disk().directory().resolve(DivergenceFile.NAME) + " to go on with"
+                    + " this member's state; see docs/operate/repair.md#members-disagree");
         }
         if (remains == null) {
             return;                          // opening the storage finds the rest

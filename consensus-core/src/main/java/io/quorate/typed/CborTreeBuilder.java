@@ -14,6 +14,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.Spliterator;
 import java.util.WeakHashMap;
 import java.util.stream.IntStream;
@@ -199,18 +201,27 @@ final class CborTreeBuilder {
         if (encoding != Encoding.SNAPSHOT && !type.isSorted()) {
             return false;
         }
-        // Unlike instanceof, this sees through wrappers such as those of Collections.
-        final Spliterator<?> keys = (container instanceof Map<?, ?> map ? map.keySet()
-                : (Collection<?>) container).spliterator();
-        final boolean isSorted = container instanceof EnumSet || container instanceof EnumMap
-                || !(container instanceof List) && keys.hasCharacteristics(Spliterator.SORTED)
-                        && requireNaturalOrder(keys.getComparator());
+        final boolean isSorted = switch (container) {
+            case SortedMap<?, ?> map -> requireNaturalOrder(map.comparator());
+            case SortedSet<?> set -> requireNaturalOrder(set.comparator());
+            case EnumMap<?, ?> _, EnumSet<?> _ -> true;
+            case Map<?, ?> map -> wrapsSorted(map.keySet());
+            case Set<?> set -> wrapsSorted(set);
+            default -> false;
+        };
         if (container instanceof IdentityHashMap || container instanceof WeakHashMap
                 || container instanceof LinkedHashMap && isCache(container)) {
             throw new CodecException("a " + container.getClass().getName() + " that drops, reorders"
                     + " or compares keys in its own way would come back as a plain map; " + COPY);
         }
         return isSorted && !type.isSorted();
+    }
+
+    /** Sees through wrappers such as those of {@code Collections}, which pass on a spliterator. */
+    private static boolean wrapsSorted(final Set<?> set) {
+        final Spliterator<?> keys = set.spliterator();
+        return keys.hasCharacteristics(Spliterator.SORTED)
+                && requireNaturalOrder(keys.getComparator());
     }
 
     private static boolean requireNaturalOrder(final Comparator<?> order) {

@@ -65,6 +65,7 @@ class SnapshotOrderTest {
 
     static Stream<Map<Long, String>> mapsWithRulesOfTheirOwn() {
         return Stream.of(new TreeMap<>(Comparator.reverseOrder()),
+                new TreeMap<Long, String>().descendingMap(),
                 Collections.unmodifiableMap(new TreeMap<Long, String>(Comparator.reverseOrder())),
                 new LinkedHashMap<>(4, 1, true), new IdentityHashMap<>());
     }

@@ -94,6 +94,16 @@ class RecoverCommandTest {
     }
 
     @Test
+    void aMemberThatHasDivergedIsNotMadeTheOnlyVoter() throws IOException {
+        final Path diverged = Files.writeString(directory.resolve("diverged"), "2 5 9\n");
+
+        final Run run = withoutChange("recover", file, "--members", "1", MEANT);
+
+        assertEquals(ExitCode.BAD_INPUT, run.code(), run.toString());
+        assertTrue(run.err().contains("or delete " + diverged), run.toString());
+    }
+
+    @Test
     void aRecoverNamesTheVotersInWords() {
         final Run run = Run.of("recover", file, "--members", "1", MEANT);
 

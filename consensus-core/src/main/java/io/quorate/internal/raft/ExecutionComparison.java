@@ -187,7 +187,7 @@ public final class ExecutionComparison {
     }
 
     /** Whether that member is known to be silenced, so that it will never lead. */
-    boolean isSilenced(final int id) {
+    public boolean isSilenced(final int id) {
         for (int slot = 0; slot < state.membership.slots.limit(); slot++) {
             if (isMember(slot) && peers[slot].report.from() == id) {
                 return peers[slot].report.isSilenced();

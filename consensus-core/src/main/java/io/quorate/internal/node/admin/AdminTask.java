@@ -186,7 +186,8 @@ abstract class AdminTask<T> {
                 case NO_SUCCESSOR -> toId == 0
                         ? ": no other voter is healthy, reachable and has a priority above 0"
                         : ": member " + toId + (toId == raft.leaderId() ? " is already the leader"
-                                : " is not a voter");
+                                : raft.comparison().isSilenced(toId) ? " has diverged"
+                                        : " is not a voter");
                 case NOT_LEADER -> ": this member does not lead";
                 case TRANSFER_IN_FLIGHT -> ": another transfer is under way";
                 case CHANGE_IN_FLIGHT -> ": a change of members is under way";

@@ -25,9 +25,14 @@ public final class DivergenceFile {
     public static void attach(final Path directory, final NodeDescription node) {
         final Path file = directory.resolve(NAME);
         node.onDiverged = where -> write(file, where);
-        if (Files.exists(file)) {
+        if (isIn(directory)) {
             node.divergence = read(file);
         }
+    }
+
+    /** Whether the member of that directory has diverged. */
+    public static boolean isIn(final Path directory) {
+        return Files.exists(directory.resolve(NAME));
     }
 
     private static Difference read(final Path file) {
