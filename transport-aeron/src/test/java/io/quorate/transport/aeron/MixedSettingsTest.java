@@ -93,6 +93,7 @@ class MixedSettingsTest {
             health.loop          0                1min
             health.quiet         1min             2min
             health.stand-after   3                5
+            health.divergence    stop             alert
             transport.aeron.mtu  1408B            16KiB
             """.lines().map(row -> row.split(" +")).toList();
     /** What a member does for itself, or what the log says once there is one. */

@@ -155,14 +155,15 @@ class MovingMembersTest {
     }
 
     @Test
-    void followersOfASettledClusterSendNothingButRepliesToHeartbeats() {
+    void followersOfASettledClusterSendOnlyRepliesToHeartbeatsAndChecksums() {
         cluster.elect("a:1");
         final Host follower = cluster.start(2, cluster.stop("b:1"), "a:1", "b:1", "c:1", "gone:4");
         cluster.run(5 * TIMEOUT_MAX);
         final int surplus = follower.sent - follower.received;
         final int received = follower.received;
         cluster.run(10 * TIMEOUT_MAX);
-        assertEquals(200, follower.received - received, "a heartbeat every 10 ms");
+        assertEquals(200 + 4, follower.received - received,
+                "a heartbeat every 10 ms, and each peer's checksums every second");
         assertEquals(surplus, follower.sent - follower.received);
     }
 }
