@@ -99,7 +99,8 @@ record ClusterChoice(History believed, String conflict) {
             final Collection<List<KnownMember>> sides, final String remedy) {
         return new ClusterChoice(null, "the addresses lead to " + sides.size() + " " + what
                 + ", and nothing was done: one has " + sides.stream().map(side -> side.stream()
-                        .map(member -> table.name(member.id)).collect(Collectors.joining(" and ")))
+                        .map(member -> table.name(member.id)).sorted()
+                        .collect(Collectors.joining(" and "))).sorted()
                         .collect(Collectors.joining(", another has ")) + "; " + remedy);
     }
 }
