@@ -220,7 +220,7 @@ class ForeignClusterTest {
         assertInstanceOf(SeveralClustersException.class,
                 CallExceptionFactory.unanswered(CallKind.COMMAND, channel.members));
         assertTrue(channel.members.choice.conflict()
-                .contains("one has member 2 at b:2, another has member 1 at a:1"));
+                .contains("one has member 1 at a:1, another has member 2 at b:2"));
         for (int i = 0; i < 4; i++) {
             leadsAll(2, OWN, "z:1", "b:2", "z:3");
             passes(500);

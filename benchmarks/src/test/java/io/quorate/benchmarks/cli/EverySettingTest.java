@@ -44,7 +44,8 @@ class EverySettingTest {
             locks.max-timeout=179s snapshot.entries=181000 snapshot.bytes=191MiB
             snapshot.interval=193s snapshot.keep=19700 hold-entries=5 health.disk=199s
             health.probe=211s health.apply=223s health.loop=227s health.quiet=229s
-            health.stand-after=233 metrics.address=a:1 member.seed=1 repair=false""");
+            health.stand-after=233 health.divergence=alert metrics.address=a:1 member.seed=1
+            repair=false""");
     private static final long TIMEOUT_MAX_NS = 4_300_000_000L;
     private static final String IN_ONE_JVM = "CommitThroughput -p window=1";
     private static final String AS_PROCESSES = "DeployedCommits -p window=1 -p links=loopback";

@@ -34,11 +34,6 @@ class IgnoredOptionsTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', value = {
-        "2 | history --check DIR/none | ''",
-        "2 | history --check DIR/none --ops 5 --out x --faults none --seed 42 --transport tcp"
-                + " | --faults --ops --out --seed --transport",
-        "2 | gate --exact --baseline DIR/none | ''",
-        "2 | gate --exact --baseline DIR/none --deployed --links loopback | --deployed --links",
         "0 | scenario --list leader-lost --show --sim --repeat 2 | --repeat --show --sim SCENARIO",
         "0 | scenario --show leader-lost --seed 1 --network one-rack | --network --seed",
         "2 | scenario leader-lost --cluster DIR/none --seed 1 | --seed",

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.util.stream.Collectors;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -43,5 +44,20 @@ class MainTest {
 
         assertTrue(err.toString().startsWith("quorate: " + sentence), err.toString());
         assertEquals(1, err.toString().lines().count(), err.toString());
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', value = {
+        "history --check none | ''",
+        "history --check none --ops 5 --out x --faults none --seed 42 --transport tcp"
+                + " | --faults --ops --out --seed --transport",
+        "gate --exact --baseline none | ''",
+        "gate --exact --baseline none --deployed --links loopback | --deployed --links"})
+    void exactlyTheIgnoredOptionsGetANote(final String typed, final String ignored) {
+        assertEquals(2, run(typed), err::toString);
+
+        assertEquals(ignored, err.toString().lines()
+                .filter(line -> line.matches("note: \\S+ has no effect .+"))
+                .map(line -> line.split(" ", -1)[1]).sorted().collect(Collectors.joining(" ")));
     }
 }

@@ -15,8 +15,10 @@ class CommitCostMeterTest {
 
     @Test
     void commandsThatWaitForEachOtherAreSyncedOneByOneByEveryMember() {
-        assertEquals(3000, COUNTS.get("commits_1000.nodes_3.in_one_sync_1.syncs"));
-        assertEquals(5000, COUNTS.get("commits_1000.nodes_5.in_one_sync_1.syncs"));
+        final int forNoOps = 2;                          // which end the intervals of checksums
+
+        assertEquals(3000 + forNoOps, COUNTS.get("commits_1000.nodes_3.in_one_sync_1.syncs"));
+        assertEquals(5000 + forNoOps, COUNTS.get("commits_1000.nodes_5.in_one_sync_1.syncs"));
     }
 
     @Test
