@@ -2,6 +2,7 @@ package io.quorate.server.status;
 
 import io.quorate.internal.frames.History;
 import io.quorate.internal.raft.LastResort;
+import io.quorate.node.Health;
 import io.quorate.node.MemberStatus;
 import io.quorate.port.Remains;
 import io.quorate.raft.Configuration;
@@ -14,12 +15,14 @@ import java.util.List;
  * @param term     the newest that it knows
  * @param leaderId 0 if it knows no leader
  * @param members  by its log; empty if that is not known
+ * @param canLead  false if it has diverged
  */
-public record Survivor(int id, LogEnd end, long term, int leaderId, Configuration members) {
+public record Survivor(int id, LogEnd end, long term, int leaderId, Configuration members,
+        boolean canLead) {
     /** The stopped member that is to be recovered. */
     public static Survivor of(final int id, final Remains remains) {
         return new Survivor(id, LogEnd.of(remains.requireUsable()), remains.term(), 0,
-                LastResort.logged(remains).stream().findFirst().orElse(Configuration.EMPTY));
+                LastResort.logged(remains).stream().findFirst().orElse(Configuration.EMPTY), true);
     }
 
     /** The members that have answered for that shard. */
@@ -27,7 +30,7 @@ public record Survivor(int id, LogEnd end, long term, int leaderId, Configuratio
         return answers.stream().filter(answer -> answer.of(shard) != null).map(answer -> {
             final MemberStatus status = answer.of(shard);
             return new Survivor(status.id(), LogEnd.of(status), status.term(), status.leaderId(),
-                    answer.membersOf(shard));
+                    answer.membersOf(shard), status.health() != Health.DIVERGED);
         }).toList();
     }
 

@@ -19,6 +19,8 @@ public record SurvivorChoice(int shard, boolean isSharded, List<Survivor> answer
     private static final String SEVERAL_CLUSTERS = "these members belong to different clusters, as"
             + " happens if they are restored from different backups or under different names;"
             + " restore one backup on all of them, with the same name";
+    private static final String ALL_DIVERGED = "only members that have diverged answer; start"
+            + " another member, or see docs/operate/repair.md#members-disagree";
 
     /** Says why {@code own} must not be recovered with those survivors; empty if it may. */
     public Optional<String> refusal(final Survivor own, final Set<Integer> named) {
@@ -44,6 +46,10 @@ public record SurvivorChoice(int shard, boolean isSharded, List<Survivor> answer
         } else if (other.end().index() == 0 || other.hasOtherDiskThanIn(own)) {
             return Optional.of(member + " does not have the data that this log expects of it, so"
                     + " its vote would not count; leave it out of --members, and add it later");
+        } else if (other.end().compareTo(own.end()) > 0 && !other.canLead()) {
+            return Optional.of(member + " has diverged and has a more complete log, so it would"
+                    + " neither lead nor vote for this member; leave it out of --members, and keep"
+                    + " its directory");
         } else if (other.end().compareTo(own.end()) > 0) {
             return Optional.of(member + " has a more complete log, which ends with " + other.end()
                     + ", while this one ends with " + own.end() + "; stop " + member + " and run"
@@ -57,10 +63,10 @@ public record SurvivorChoice(int shard, boolean isSharded, List<Survivor> answer
         return answers.stream().filter(copy -> copy.end().index() > 0).toList();
     }
 
-    /** The most complete log, the lowest id among equals; empty if they cannot be compared. */
+    /** The most complete log that can lead, the lowest id among equals. */
     Optional<Survivor> best() {
         return hasSeveralClusters() ? Optional.empty()
-                : withLogs().stream().max(Comparator.comparing(Survivor::end)
+                : withLogs().stream().filter(Survivor::canLead).max(Comparator.comparing(Survivor::end)
                         .thenComparing(Survivor::id, Comparator.reverseOrder()));
     }
 
@@ -101,12 +107,12 @@ public record SurvivorChoice(int shard, boolean isSharded, List<Survivor> answer
                 + ", and the logs end with: " + withLogs().stream()
                         .map(copy -> "member " + copy.id() + ", " + copy.end())
                         .collect(Collectors.joining("; "))
-                + "\n" + best().map(this::adviceFor).orElse(SEVERAL_CLUSTERS));
+                + "\n" + best().map(this::adviceFor).orElse(hasSeveralClusters() ? SEVERAL_CLUSTERS : ALL_DIVERGED));
     }
 
     private String adviceFor(final Survivor best) {
         return command().map(command -> "member " + best.id() + " has the most complete log of"
-                + " those that answer. Only if a majority of the voters is lost permanently, stop"
+                + " those that can lead. Only if a majority of the voters is lost permanently, stop"
                 + " member " + best.id() + " and run this with its FILE:\n  " + command)
                 .orElse("a majority of the voters answers, so no member needs to be left out; if"
                         + " they elect no leader soon, \"explain\" shows what they wait for");

@@ -33,7 +33,12 @@ class SurvivorChoiceTest {
 
     private static MemberStatus copy(final int id, final int leader, final long termBeforeLast,
             final long lastTerm, final long last) {
-        return new MemberStatus(id, Role.FOLLOWER, MemberRole.VOTER, leader, Health.HEALTHY,
+        return copy(id, leader, termBeforeLast, lastTerm, last, Health.HEALTHY);
+    }
+
+    private static MemberStatus copy(final int id, final int leader, final long termBeforeLast,
+            final long lastTerm, final long last, final Health health) {
+        return new MemberStatus(id, Role.FOLLOWER, MemberRole.VOTER, leader, health,
                 ClusterHealth.RED, TERM, new MemberStatus.Positions(1, last, last, 1, 1, 0, 1),
                 UpgradeState.UPGRADED, MemberStatus.StateSize.UNKNOWN, MemberStatus.Loading.NONE,
                 "1.2.3", new MemberStatus.Formats(6, 6), lastTerm, termBeforeLast);
@@ -78,7 +83,7 @@ class SurvivorChoiceTest {
     private static String refusal(final LogEnd own, final MemberStatus other,
             final Integer... named) {
         return new SurvivorChoice(0, false, Survivor.allOf(0, List.of(member(other))))
-                .refusal(new Survivor(1, own, TERM, 0, FIVE), Set.of(named)).orElse("");
+                .refusal(new Survivor(1, own, TERM, 0, FIVE, true), Set.of(named)).orElse("");
     }
 
     @Test
@@ -139,6 +144,17 @@ class SurvivorChoiceTest {
 
         assertHas("a majority of the voters answers", status);
         assertFalse(status.contains("--members"), status);
+    }
+
+    @Test
+    void aDivergedMemberIsNeverTheOneToRecover() {
+        final MemberStatus diverged = copy(2, 0, 2, 2, 9, Health.DIVERGED);
+
+        assertHas("--members 1,3 --i-may",
+                status(member(copy(1, 0, 2, 8)), member(diverged), member(copy(3, 0, 2, 8))));
+        assertHas("leave it out of --members", refusal(new LogEnd(2, 8), diverged, 1, 2));
+        assertEquals("", refusal(new LogEnd(2, 9), diverged, 1, 2));
+        assertHas("only members that have diverged answer", status(member(diverged)));
     }
 
     @Test

@@ -181,13 +181,18 @@ abstract class AdminTask<T> {
             fail("leadership was not transferred: " + Refusal.name(code) + explanation());
         }
 
+        private String whyNoSuccessor() {
+            if (toId == raft.leaderId()) {
+                return " is already the leader";
+            }
+            return raft.comparison().isSilenced(toId) ? " has diverged" : " is not a voter";
+        }
+
         private String explanation() {
             return switch (refusal) {
                 case NO_SUCCESSOR -> toId == 0
                         ? ": no other voter is healthy, reachable and has a priority above 0"
-                        : ": member " + toId + (toId == raft.leaderId() ? " is already the leader"
-                                : raft.comparison().isSilenced(toId) ? " has diverged"
-                                        : " is not a voter");
+                        : ": member " + toId + whyNoSuccessor();
                 case NOT_LEADER -> ": this member does not lead";
                 case TRANSFER_IN_FLIGHT -> ": another transfer is under way";
                 case CHANGE_IN_FLIGHT -> ": a change of members is under way";
