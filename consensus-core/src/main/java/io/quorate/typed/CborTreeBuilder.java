@@ -4,6 +4,7 @@ import java.lang.reflect.Array;
 import java.lang.reflect.Type;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.EnumSet;
@@ -49,6 +50,14 @@ final class CborTreeBuilder {
             + " rebuild it after decoding";
     private static final Set<Object> ZEROS =
             Set.of(false, (byte) 0, (short) 0, '\0', 0, 0L, 0f, 0d);
+    /** They hide whether a cache or an {@code EnumMap} is behind them. */
+    private static final Set<Class<?>> WRITABLE_WRAPPERS =
+            Set.of(Collections.synchronizedMap(Map.of()).getClass(),
+                    Collections.synchronizedSet(Set.of()).getClass(),
+                    Collections.checkedMap(Map.of(), Object.class, Object.class).getClass(),
+                    Collections.checkedSet(Set.of(), Object.class).getClass(),
+                    Collections.newSetFromMap(Map.of()).getClass(),
+                    Collections.newSequencedSetFromMap(new LinkedHashMap<>()).getClass());
 
     private final Encoding encoding;
     private final Set<Feature> features;
@@ -204,15 +213,17 @@ final class CborTreeBuilder {
         final boolean isSorted = switch (container) {
             case SortedMap<?, ?> map -> requireNaturalOrder(map.comparator());
             case SortedSet<?> set -> requireNaturalOrder(set.comparator());
-            case EnumMap<?, ?> _, EnumSet<?> _ -> true;
+            case EnumMap<?, ?> _ -> true;
+            case EnumSet<?> _ -> true;
             case Map<?, ?> map -> wrapsSorted(map.keySet());
             case Set<?> set -> wrapsSorted(set);
             default -> false;
         };
         if (container instanceof IdentityHashMap || container instanceof WeakHashMap
-                || container instanceof LinkedHashMap && isCache(container)) {
-            throw new CodecException("a " + container.getClass().getName() + " that drops, reorders"
-                    + " or compares keys in its own way would come back as a plain map; " + COPY);
+                || container instanceof LinkedHashMap && isCache(container)
+                || !isSorted && WRITABLE_WRAPPERS.contains(container.getClass())) {
+            throw new CodecException("a " + container.getClass().getName() + " that may drop,"
+                    + " reorder or compare keys in its own way would come back as a plain map; " + COPY);
         }
         return isSorted && !type.isSorted();
     }

@@ -67,6 +67,7 @@ class SnapshotOrderTest {
         return Stream.of(new TreeMap<>(Comparator.reverseOrder()),
                 new TreeMap<Long, String>().descendingMap(),
                 Collections.unmodifiableMap(new TreeMap<Long, String>(Comparator.reverseOrder())),
+                Collections.synchronizedMap(new LinkedHashMap<>(4, 1, true)),
                 new LinkedHashMap<>(4, 1, true), new IdentityHashMap<>());
     }
 
