@@ -8,7 +8,8 @@ package io.quorate.port;
  *
  * <p>The two threads never call at the same time, and each sees what the other has written. So a
  * part qualifies unless it depends on which thread calls it. A log must also keep a view of
- * committed entries valid while entries are appended, and while later ones are truncated.
+ * entries that are committed and durable valid while entries are appended, and while later ones are
+ * truncated.
  */
 public interface Lendable {
     /** Returns true. A factory that wraps another returns {@link #is} of that one. */

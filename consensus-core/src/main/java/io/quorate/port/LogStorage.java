@@ -91,7 +91,8 @@ public interface LogStorage extends AutoCloseable {
      * Points {@code view} at consecutive frames in the log, without copying. It starts with the
      * frame that holds {@code fromIndex}, which is always included. It ends at {@code toIndex}, at
      * {@code maxBytes}, or where the log's memory is not contiguous, always with a whole frame. The
-     * view is valid until the next {@link #truncateFrom} or {@link #purgeTo}.
+     * view is valid until the next {@link #truncateFrom} or {@link #purgeTo}; if {@code fromIndex}
+     * is not durable yet, only until the next append.
      *
      * @param fromIndex from {@link #firstIndex} to {@link #lastIndex}
      * @return the index of the last entry in the view

@@ -60,6 +60,11 @@ public class LogChunk {
         return memory;
     }
 
+    /** The memory that shows the run at that position now. */
+    protected UnsafeBuffer memoryAt(final int position) {
+        return memory;
+    }
+
     /** The index of the first entry; without entries, that of the next one to be added. */
     public final long base() {
         return base;
@@ -114,17 +119,19 @@ public class LogChunk {
 
     /** The term of an entry that this chunk holds. */
     public final long termAt(final long index) {
-        return EntryFrame.term(memory, positions.get((int) (index - base)));
+        final int position = positions.get((int) (index - base));
+        return EntryFrame.term(memoryAt(position), position);
     }
 
     /** Returns the position just after the frame of an entry that this chunk holds. */
     public final int endOf(final long index) {
-        return endOf((int) (index - base));
+        final int ordinal = (int) (index - base);
+        return endOf(memoryAt(positions.get(ordinal)), ordinal);
     }
 
-    private int endOf(final int ordinal) {
+    private int endOf(final DirectBuffer run, final int ordinal) {
         final int position = positions.get(ordinal);
-        return position + EntryFrame.frameLengthAt(memory, position);
+        return position + EntryFrame.frameLengthAt(run, position);
     }
 
     /**
@@ -136,12 +143,13 @@ public class LogChunk {
         final int first = (int) (fromIndex - base);
         final int start = positions.get(first);
         int last = lastOfFrame((int) Math.min(toIndex - base, endOfRun(first)));
-        int end = endOf(last);
+        final DirectBuffer run = memoryAt(start);
+        int end = endOf(run, last);
         if (end - start > maxBytes) {
-            last = lastWithin(first, start + maxBytes);
-            end = endOf(last);
+            last = lastWithin(run, first, start + maxBytes);
+            end = endOf(run, last);
         }
-        view.wrap(memory, start, end - start);
+        view.wrap(run, start, end - start);
         return base + last;
     }
 
@@ -171,9 +179,9 @@ public class LogChunk {
      * Finds the last entry whose frame ends by position {@code limit}. The first frame always
      * counts, however long it is.
      */
-    private int lastWithin(final int first, final int limit) {
+    private int lastWithin(final DirectBuffer run, final int first, final int limit) {
         final int low = positions.floor(first, limit);
-        final int before = low - EntryFrame.count(memory, positions.get(low));
+        final int before = low - EntryFrame.count(run, positions.get(low));
         return before < first ? low : before;            // at least one frame, whatever its length
     }
 

@@ -2,8 +2,11 @@ package io.quorate.storage.mapped;
 
 import io.quorate.internal.disk.DiskReserve;
 import io.quorate.internal.disk.UninterruptibleFile;
+import io.quorate.storage.segment.Batch;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.nio.file.Path;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -11,49 +14,82 @@ import org.agrona.concurrent.UnsafeBuffer;
  * A segment that is written through its channel and read through its mapping, for files that are
  * synced. A sync makes mapped pages read-only on all cores that run the process, and the next store
  * to each page faults. That costs more than the copy.
+ *
+ * <p>A write to a page that is being synced can last as long as that sync. So with {@code fsync}
+ * the thread that syncs also writes, and the log reads the {@link StagedBatches} until then.
  */
 final class ChannelWriteSegment extends MappedOpenSegment {
-    private final UninterruptibleFile written;
-    private final StagingBuffer staging;
+    private final UninterruptibleFile channel;
+    private final StagedBatches staged;
     private final DiskReserve reserve;
+    private final boolean isWrittenBySync;
+    private volatile int written;                        // up to this position
 
     ChannelWriteSegment(final MappedSegmentDirectory segments, final int number, final Path file,
-            final MappedFile content, final StagingBuffer staging, final DiskReserve reserve)
-            throws IOException {
+            final MappedFile content) throws IOException {
         super(segments, number, file, content);
-        this.staging = staging;
-        this.reserve = reserve;
-        written = UninterruptibleFile.toWrite(file);
+        staged = segments.staged;
+        reserve = segments.reserve;
+        isWrittenBySync = segments.isSynced();
+        channel = UninterruptibleFile.toWrite(file);
     }
 
     @Override
     public int begin(final int bytes) {
-        staging.begin(bytes, room());
+        staged.begin(this, bytes);
         return next();
     }
 
     @Override
     public UnsafeBuffer batch() {
-        return staging.batch();
+        return staged.batch();
     }
 
     @Override
     public void publish(final int length) {
-        try {
-            write(length);
-        } catch (final IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        batch().putInt(Batch.LENGTH, length, ByteOrder.LITTLE_ENDIAN);
+        staged.publish(length);
         super.publish(length);
+        if (!isWrittenBySync) {
+            try {
+                staged.write(this);
+            } catch (final IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        }
     }
 
-    private void write(final int length) throws IOException {
+    @Override
+    public UnsafeBuffer memoryAt(final int position) {
+        return position < written ? memory() : staged.memoryAt(this, position);
+    }
+
+    @Override
+    public boolean isBacklogged() {
+        return staged.isBacklogged();
+    }
+
+    @Override
+    void force(final boolean withMetadata) throws IOException {
+        if (isWrittenBySync) {
+            staged.write(this);
+        }
+        super.force(withMetadata);
+    }
+
+    /** Writes the remaining bytes of a buffer to a position in the file. */
+    void write(final ByteBuffer bytes, final int position) throws IOException {
+        final int first = bytes.position();
         try {
-            staging.write(length, written, next());
+            channel.write(bytes, position);
         } catch (final IOException e) {
             reserve.releaseAfter(e);
-            staging.write(length, written, next());
+            channel.write(bytes.position(first), position);
         }
+    }
+
+    void onWritten(final int end) {
+        written = end;
     }
 
     @Override
@@ -63,13 +99,13 @@ final class ChannelWriteSegment extends MappedOpenSegment {
 
     @Override
     public void delete() throws IOException {
-        written.close();
+        channel.close();
         super.delete();
     }
 
     @Override
     public void close() {
-        written.close();
+        channel.close();
         super.close();
     }
 }

@@ -68,7 +68,7 @@ abstract class MappedOpenSegment implements OpenSegment {
         Disk.forceDirectory(file.getParent());
     }
 
-    private void force(final boolean withMetadata) throws IOException {
+    void force(final boolean withMetadata) throws IOException {
         if (isStoredTo()) {
             DurableFiles.force(content.channel(), memory, withMetadata);
         } else {

@@ -48,11 +48,12 @@ import org.agrona.CloseHelper;
 final class MappedSegmentDirectory implements Segments {
     private static final Pattern SEGMENT = Pattern.compile("(\\d{8,10})\\.log");
 
+    final StagedBatches staged = new StagedBatches();
+    final DiskReserve reserve;
+
     private final Path directory;
     private final int segmentBytes;
     private final Durability durability;
-    private final StagingBuffer staging = new StagingBuffer();
-    private final DiskReserve reserve;
     private final SpareSegmentFilePool spares;
 
     MappedSegmentDirectory(final Path directory, final int segmentBytes,
@@ -164,7 +165,7 @@ final class MappedSegmentDirectory implements Segments {
                 Disk.forceDirectory(directory);
             }
             return isWrittenTo()
-                    ? new ChannelWriteSegment(this, number, file, content, staging, reserve)
+                    ? new ChannelWriteSegment(this, number, file, content)
                     : new MappingWriteSegment(this, number, file, content);
         } catch (final IOException e) {
             content.close();
@@ -177,7 +178,7 @@ final class MappedSegmentDirectory implements Segments {
         return isSynced() || reserve.isNeeded();
     }
 
-    private boolean isSynced() {
+    boolean isSynced() {
         return durability == Durability.FSYNC;
     }
 
@@ -196,7 +197,7 @@ final class MappedSegmentDirectory implements Segments {
 
     @Override
     public void close() throws IOException {
-        staging.close();
+        staged.close();
         reserve.close();
         spares.deleteAll();
     }

@@ -71,6 +71,10 @@ final class BatchWriter {
                 : Math.max(room(), open.room() - end - Batch.HEADER_LENGTH);
     }
 
+    boolean isBacklogged() {
+        return segment != null && open.isBacklogged();
+    }
+
     /** Makes an empty segment the one that entries are written to. No batch may be open. */
     void switchTo(final IndexedSegment empty) {
         segment = empty;

@@ -4,6 +4,7 @@ import io.quorate.internal.disk.LogChunk;
 import io.quorate.internal.files.FileErrorMessages;
 import java.io.IOException;
 import java.nio.file.Path;
+import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * A segment with an index of its entries. The log's thread owns the index; background threads sync
@@ -11,6 +12,7 @@ import java.nio.file.Path;
  */
 final class IndexedSegment extends LogChunk {
     private final Segment segment;
+    private final OpenSegment open;
     private boolean isDeleted;                  // both guarded by this
     private boolean isForcing;
     private volatile boolean isGone;
@@ -18,6 +20,7 @@ final class IndexedSegment extends LogChunk {
     IndexedSegment(final Segment segment, final int expectedEntries, final int expectedRuns) {
         super(segment.memory(), expectedEntries, expectedRuns);
         this.segment = segment;
+        open = segment instanceof OpenSegment ofThisRun ? ofThisRun : null;
     }
 
     int number() {
@@ -30,7 +33,12 @@ final class IndexedSegment extends LogChunk {
 
     /** The segment for writing; null if an earlier run wrote it. */
     OpenSegment open() {
-        return segment instanceof OpenSegment open ? open : null;
+        return open;
+    }
+
+    @Override
+    protected UnsafeBuffer memoryAt(final int position) {
+        return open == null ? memory() : open.memoryAt(position);
     }
 
     /** Makes the bytes of the segment durable. Does nothing if it was deleted meanwhile. */

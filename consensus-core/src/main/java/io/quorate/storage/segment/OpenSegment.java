@@ -32,12 +32,29 @@ public interface OpenSegment extends Segment {
 
     /**
      * Publishes the batch last begun, as a whole: once this returns, the batch survives the end of
-     * the process. If the process ends before, {@link SealedSegment#published} finds no trace of
-     * it. Stores the batch's length in its {@link Batch} header.
+     * the process. With {@code fsync} that may take until the next {@link #force}. If the process
+     * ends before, {@link SealedSegment#published} finds no trace of it. Stores the batch's length
+     * in its {@link Batch} header.
      *
      * @param length the length of the batch with its header, in bytes; a multiple of 8
      */
     void publish(int length);
+
+    /**
+     * Returns memory that shows a published batch, at the same positions as {@link #memory}. That
+     * is other memory only while the batch waits for {@link #force} to write it. Such memory is
+     * valid until the next {@link #begin} of any segment.
+     *
+     * @param position any position within the batch
+     */
+    default UnsafeBuffer memoryAt(final int position) {
+        return memory();
+    }
+
+    /** Whether so many batches wait for {@link #force} that the log should add none. */
+    default boolean isBacklogged() {
+        return false;
+    }
 
     /**
      * Whether batches are stored directly to {@link #memory}; false if they are written to the

@@ -116,7 +116,8 @@ final class SegmentedLog implements GatheringLog {
     @Override
     public boolean hasRoom(final int frameBytes) {
         failure.check();
-        return frameBytes <= writer.roomAhead() || pool.isReady(Batch.HEADER_LENGTH + frameBytes);
+        return !writer.isBacklogged() && (frameBytes <= writer.roomAhead()
+                || pool.isReady(Batch.HEADER_LENGTH + frameBytes));
     }
 
     @Override

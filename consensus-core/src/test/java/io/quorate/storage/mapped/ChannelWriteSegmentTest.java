@@ -1,6 +1,8 @@
 package io.quorate.storage.mapped;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -9,10 +11,13 @@ import io.quorate.port.Durability;
 import io.quorate.storage.segment.Batch;
 import io.quorate.storage.segment.OpenSegment;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.ByteOrder;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SplittableRandom;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -50,8 +55,14 @@ class ChannelWriteSegmentTest {
         segments.close();
     }
 
+    private int publish(final int length, final int value) throws IOException {
+        final int at = stage(length, value);
+        segment.force();
+        return at;
+    }
+
     /** Publishes a batch of that length, full of that value, and returns its position. */
-    private int publish(final int length, final int value) {
+    private int stage(final int length, final int value) {
         final int at = segment.begin(length);
         segment.batch().setMemory(0, length, (byte) value);
         segment.publish(length);
@@ -74,13 +85,15 @@ class ChannelWriteSegmentTest {
     }
 
     @Test
-    void aBatchIsInItsMemoryOnceItIsPublished() {
-        final int first = publish(64, 1);
-        assertEquals(0, segment.memory().getLong(64));
-        final int second = segment.begin(128);
-        segment.batch().setMemory(0, 128, (byte) 2);
-        assertEquals(0, segment.memory().getLong(second), "nobody looks there before");
-        segment.publish(128);
+    void aBatchIsReadFromMemoryUntilTheSyncWritesIt() throws IOException {
+        final int first = stage(64, 1);
+        final int second = stage(128, 2);
+
+        assertEquals(0, segment.memory().getLong(first));
+        assertEquals(2, segment.memoryAt(second).getByte(second + 127));
+        segment.force();
+
+        assertSame(segment.memory(), segment.memoryAt(second));
         requirePublished(first, 64, 1);
         requirePublished(second, 128, 2);
         assertEquals(0, segment.memory().getLong(second + 128));
@@ -88,7 +101,7 @@ class ChannelWriteSegmentTest {
     }
 
     @Test
-    void aBatchMayBeAsLongAsTheSegment() {
+    void aBatchMayBeAsLongAsTheSegment() throws IOException {
         publish(64, 1);
         final int rest = segment.room();
         assertEquals(64, publish(rest, 2));
@@ -97,14 +110,14 @@ class ChannelWriteSegmentTest {
     }
 
     @Test
-    void aBatchNeverReachesBeyondTheSegment() {
+    void aBatchNeverReachesBeyondTheSegment() throws IOException {
         publish(BYTES - 256, 1);
         segment.begin(64);
         assertEquals(256, segment.batch().capacity());
     }
 
     @Test
-    void aBatchThatEntersAPageWritesAllOfThatPageAndNoMore() {
+    void aBatchThatEntersAPageWritesAllOfThatPageAndNoMore() throws IOException {
         segment.memory().setMemory(0, 4 * PAGE, OLD);
         publish(PAGE - 64, 1);
         publish(128, 2);
@@ -120,7 +133,7 @@ class ChannelWriteSegmentTest {
     }
 
     @Test
-    void aBatchWithinAPageWritesOnlyItselfAndTheNextLength() {
+    void aBatchWithinAPageWritesOnlyItselfAndTheNextLength() throws IOException {
         segment.memory().setMemory(0, PAGE, OLD);
         publish(64, 1);
         requireBytes(64, 64 + Integer.BYTES, 0);
@@ -139,8 +152,9 @@ class ChannelWriteSegmentTest {
 
         final long before = bytesRead();
         while (segment.room() >= KIB_BATCH) {
-            publish(KIB_BATCH, 2);
+            stage(KIB_BATCH, 2);
         }
+        segment.force();
         // Only the first page is read, but the count also has the JVM's own files.
         final long read = bytesRead() - before;
         assertTrue(read < BYTES / 8, read + " bytes were read to write " + BYTES);
@@ -152,23 +166,45 @@ class ChannelWriteSegmentTest {
     }
 
     @Test
-    void aThreadThatIsInterruptedPublishesAllTheSameAndStaysInterrupted() throws IOException {
-        Thread.currentThread().interrupt();
-        final int first = publish(4096, 1);
-        final int second = publish(64, 2);
-        assertTrue(Thread.interrupted());
-        segment.force();
-        requirePublished(first, 4096, 1);
-        requirePublished(second, 64, 2);
+    void batchesOfAnyLengthAreReadAlikeBeforeAndAfterTheyAreWritten() throws IOException {
+        final SplittableRandom random = new SplittableRandom(1);
+        final List<int[]> unwritten = new ArrayList<>();
+        while (segment.room() > 2 * StagedBatches.PIECE_BYTES) {
+            final int length = 8 * random.nextInt(7, 1 << random.nextInt(4, 17));
+            final int value = random.nextInt(1, 100);
+            unwritten.add(new int[] {stage(length, value), length, value});
+            for (final int[] batch : unwritten) {
+                assertEquals(batch[2], segment.memoryAt(batch[0]).getByte(batch[0] + batch[1] - 1));
+            }
+            if (random.nextInt(8) == 0) {
+                segment.force();
+                unwritten.forEach(batch -> requirePublished(batch[0], batch[1], batch[2]));
+                unwritten.clear();
+            }
+        }
+    }
+
+    @Test
+    void aBacklogEndsWithTheNextSyncAlsoIfItsSegmentsAreDeleted() throws IOException {
+        for (int number = 2; !segment.isBacklogged(); number++) {
+            stage(segment.room(), 1);
+            segment.delete();
+            segment = segments.create(number);
+        }
+
+        requirePublished(publish(64, 2), 64, 2);
+
+        assertFalse(segment.isBacklogged());
     }
 
     @Test
     @DisabledOnOs(value = OS.WINDOWS, disabledReason = "deletes a mapped file")
-    void aWriteErrorIsThrown() throws IOException {
-        publish(64, 1);
+    void aWriteErrorIsThrownByTheSync() throws IOException {
+        stage(64, 1);
         Files.delete(segment.file());
         Thread.currentThread().interrupt();              // so it has to be opened again
-        assertThrows(UncheckedIOException.class, () -> publish(64, 2));
+
+        assertThrows(NoSuchFileException.class, segment::force);
         assertTrue(Thread.interrupted());
     }
 }

@@ -71,6 +71,7 @@ class UsedFilesTest {
                     segment.begin(length);
                     segment.batch().setMemory(Integer.BYTES, length - Integer.BYTES, (byte) 1);
                     segment.publish(length);
+                    segment.force();
                     next += length;
                 }
                 assertEquals(BYTES, Files.size(segment.file()));
