@@ -71,7 +71,7 @@ class HealthSimulationTest {
                     public int apply(final long index, final DirectBuffer command,
                             final int offset, final int length, final MutableDirectBuffer reply) {
                         if (spell.isStruck(node)) {
-                            node.clock().spend(
+                            node.execute(
                                     node.sim().cluster.heartbeatNs() / 4);
                         }
                         return super.apply(index, command, offset, length, reply);

@@ -10,10 +10,12 @@ import io.quorate.internal.node.replies.PendingCommands;
 import io.quorate.internal.node.requests.RequestPipeline;
 import io.quorate.internal.node.standin.ExecutionPace;
 import io.quorate.internal.node.standin.Loan;
+import io.quorate.internal.node.standin.StandIn;
 import io.quorate.internal.node.time.TimeAndTimerDispatcher;
 import io.quorate.internal.raft.FormatUpgrade;
 import io.quorate.internal.raft.Raft;
 import io.quorate.internal.sessions.HistoryState;
+import io.quorate.internal.sessions.SessionAction;
 import io.quorate.internal.sessions.SessionTable;
 import io.quorate.node.ApplyException;
 import io.quorate.port.BatchListener;
@@ -26,6 +28,7 @@ import io.quorate.raft.MemberRole;
 import io.quorate.wire.EntryFrame;
 import java.util.List;
 import org.agrona.DirectBuffer;
+import org.agrona.ExpandableDirectByteBuffer;
 import org.agrona.concurrent.NanoClock;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -37,7 +40,6 @@ import org.agrona.concurrent.UnsafeBuffer;
  */
 public final class Applier {
     private static final int RUN_BYTES = 64 << 10;
-    private static final int BUDGETS_PER_HEARTBEAT = 4;
 
     private final LogStorage log;
     private final PendingCommands pending;
@@ -53,8 +55,9 @@ public final class Applier {
     private final BatchListener batches;                 // null if the state machine has none
     private final ExecutionRecord record;
     private final UnsafeBuffer run = new UnsafeBuffer(0, 0);
-    private long beganNs;
-    private boolean isTicked;            // else the clock is read after each entry
+    private final ExpandableDirectByteBuffer copy = new ExpandableDirectByteBuffer();
+    private final RunReplies replies;
+    private long executed;               // the executor's count, as of the last loan
     private boolean isAwaited;           // a snapshot waits for the end of a frame
     private int nth;                     // entries of the current frame that are applied
     private int next;                    // offset of the next command in that frame
@@ -72,13 +75,14 @@ public final class Applier {
         time = parts.time;
         table = parts.sessions;
         pending = parts.pending;
+        replies = new RunReplies(pending);
         loan = parts.loan;
         pace = parts.pace;
         members = new MembershipNotifier(stateMachine, loan);
         histories = new HistoryStarter(stateMachine, table, raft.upgrade(), loan);
         batches = stateMachine.ability(BatchListener.class);
         clock = node.clocks.monotonic();
-        budgetNs = node.config.heartbeatNs() / BUDGETS_PER_HEARTBEAT;
+        budgetNs = node.config.heartbeatNs() / StandIn.TICKS_PER_HEARTBEAT;
         record = node.executions;
         executor = new EntryExecutor(log, stateMachine, parts, node.limits, raft, record);
         appliedIndex = log.firstIndex() - 1;
@@ -118,19 +122,18 @@ public final class Applier {
         }
         final long before = appliedIndex;
         isAwaited &= nth > 0;
-        beganNs = cycleNs;
-        isTicked = loan.beginBatch();
+        loan.beginBatch();
         boolean goesOn = true;
         long tookNs = 0;
         while (goesOn && appliedIndex < last && tookNs < budgetNs) {
-            log.read(appliedIndex + 1, last, RUN_BYTES, run);
+            readRun(last);
             try {
                 goesOn = applyRun();
             } catch (final ApplyException e) {
                 record.onThrown();
                 throw e;
             }
-            tookNs = clock.nanoTime() - beganNs;
+            tookNs = clock.nanoTime() - cycleNs;
         }
         pace.onBatch(appliedIndex - before, tookNs);
         if (batches != null) {
@@ -139,20 +142,28 @@ public final class Applier {
         return (int) Math.min(appliedIndex - before, Integer.MAX_VALUE);
     }
 
+    /** Copies entries that are not durable, because a stand-in's appends may end their view. */
+    private void readRun(final long last) {
+        final boolean isDurable = appliedIndex < log.durableIndex();
+        log.read(appliedIndex + 1, last, RUN_BYTES, run);
+        if (!isDurable) {
+            copy.putBytes(0, run, 0, run.capacity());
+            run.wrap(copy, 0, run.capacity());
+        }
+    }
+
     private boolean applyRun() {
         int at = 0;
         boolean goesOn = true;
         while (goesOn && at < run.capacity() && appliedIndex < limit) {
             final int count = EntryFrame.count(run, at);
             appliedTerm = EntryFrame.term(run, at);
+            executor.onFrame(appliedTerm, EntryFrame.type(run, at));
             at += count == 1 ? applyEntry(at) : applyCommands(at, count);
-            goesOn = !(isAwaited && nth == 0) && !isOverdue();
+            executed = executor.executed;
+            goesOn = !(isAwaited && nth == 0) && !loan.isOverdue();
         }
         return goesOn;
-    }
-
-    private boolean isOverdue() {
-        return isTicked ? loan.isOverdue() : clock.nanoTime() - beganNs >= budgetNs;
     }
 
     private void endBatch() {
@@ -197,30 +208,44 @@ public final class Applier {
     }
 
     /**
-     * Applies commands that share a frame, until the batch is overdue. Returns the frame's
-     * length once all are applied, and 0 before.
+     * Applies commands that share a frame, under one loan, until the batch is overdue. Returns the
+     * frame's length once all are applied, and 0 before. The stand-in reads {@link #appliedIndex},
+     * so the loop counts by itself meanwhile.
      */
     private int applyCommands(final int at, final int count) {
         final boolean isOfSession = EntryFrame.type(run, at) == EntryType.SESSION_COMMAND;
         final int payload = at + EntryFrame.HEADER_LENGTH;
         int place = nth > 0 ? at + next
                 : isOfSession ? payload + SessionEntry.HEAD_LENGTH : payload;
-        do {
-            final int command = CommandRun.commandOffset(place);
-            final int length = CommandRun.commandLength(run, place);
-            final long index = ++appliedIndex;
-            record.onBegun(index, appliedTerm);
-            if (isOfSession) {
-                executor.executeInSession(nth > 0 ? table.onNextCommand()
-                        : table.onEntry(index, EntryType.SESSION_COMMAND, run, payload),
-                        index, run, command, length);
-            } else {
-                executor.executeWithoutSession(index, run, command, length);
+        final long before = appliedIndex;
+        final long last = Math.min(limit, before + count - nth);
+        long index = ++appliedIndex;
+        SessionAction action = !isOfSession ? null : nth > 0 ? table.onNextCommand()
+                : table.onEntry(index, EntryType.SESSION_COMMAND, run, payload);
+        replies.begin(before, count - nth, appliedTerm);
+        if (executor.held.isEmpty()) {       // the stand-in reads the decisions to skip
+            loan.beginRun();
+        }
+        try {
+            while (true) {
+                final int length = CommandRun.commandLength(run, place);
+                record.onBegun(index, appliedTerm);
+                executor.executeCommand(action, index, run, CommandRun.commandOffset(place),
+                        length);
+                record.onFinished(index);
+                place += CommandRun.lengthOf(length);
+                if (index == last || loan.isOverdue() || !replies.add(index, executor.reply)) {
+                    break;
+                }
+                index++;
+                action = isOfSession ? table.onNextCommand() : null;
             }
-            record.onFinished(index);
-            pending.applied(index, appliedTerm, executor.reply);
-            place += CommandRun.lengthOf(length);
-        } while (++nth < count && appliedIndex < limit && !isOverdue());
+        } finally {
+            loan.endRun();
+            routeReplies();
+        }
+        pending.applied(index, appliedTerm, executor.reply);
+        nth += (int) (index - before);
         if (nth < count) {
             next = place - at;
             return 0;
@@ -229,6 +254,13 @@ public final class Applier {
         final int frameLength = EntryFrame.frameLengthAt(run, at);
         appliedBytes += frameLength;
         return frameLength;
+    }
+
+    /** Answers the commands of a run that have ended; returns how many. A stand-in may call it. */
+    public int routeReplies() {
+        final int routed = replies.route();
+        appliedIndex += routed;
+        return routed;
     }
 
     /** Lets a leader end the interval that the members compare next; returns the work done. */
@@ -295,7 +327,7 @@ public final class Applier {
 
     /** Commands that the state machine has executed since the start. */
     public long executed() {
-        return executor.executed;
+        return executed;
     }
 
     /**

@@ -100,6 +100,10 @@ public final class EntriesAwaitingSkip {
         return decisionLength > Long.BYTES;
     }
 
+    boolean isEmpty() {
+        return held.length == 0;
+    }
+
     public boolean isHeld(final long index) {
         return held.length > 0 && Arrays.binarySearch(held, index) >= 0;
     }

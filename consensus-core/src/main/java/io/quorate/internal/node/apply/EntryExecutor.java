@@ -23,7 +23,6 @@ import io.quorate.node.Outcome;
 import io.quorate.port.LogStorage;
 import io.quorate.port.SenderListener;
 import io.quorate.port.StateMachine;
-import io.quorate.wire.EntryFrame;
 import java.nio.charset.StandardCharsets;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -53,7 +52,6 @@ final class EntryExecutor {
     /** Commands that the state machine has executed since the start. */
     long executed;
 
-    private final LogStorage log;
     private final Loan loan;
     private final StateMachine stateMachine;
     private final SenderListener senders;                // null if the state machine is none
@@ -66,11 +64,13 @@ final class EntryExecutor {
     private final ExecutionRecord record;
     private final ReplyBuffer buffer;
     private final int maxReplyLength;
+    private boolean refusesLocks;
+    private long frameTerm;
+    private boolean isFrameOfSession;
 
     EntryExecutor(final LogStorage log, final StateMachine stateMachine,
             final RequestPipeline parts, final IngressConfig limits, final Raft raft,
             final ExecutionRecord record) {
-        this.log = log;
         this.stateMachine = stateMachine;
         table = parts.sessions;
         time = parts.time;
@@ -93,18 +93,25 @@ final class EntryExecutor {
      * the log, so it is the same on all members.
      */
     void limitReplies(final long index) {
+        refusesLocks = hasNoLocks && upgrade.isInEffectAt(ExecutionComparison.FIRST_VERSION, index);
         buffer.limit(table.maxReply() >= 0 ? table.maxReply()
                 : limits.maxCommandReply(upgrade.isInEffectAt(UpgradeEntry.FIRST_VERSION, index)));
+    }
+
+    /** Notes what an error says about the entries that follow. */
+    void onFrame(final long term, final int type) {
+        frameTerm = term;
+        isFrameOfSession = type == EntryType.SESSION_COMMAND;
     }
 
     /** Executes an entry that has a frame of its own. */
     void execute(final long index, final int type, final DirectBuffer payload, final int at,
             final int length) {
         if (SessionEntry.isOne(type)) {
-            executeInSession(onSessionEntry(index, type, payload, at, length), index, payload,
+            executeCommand(onSessionEntry(index, type, payload, at, length), index, payload,
                     at + SessionEntry.HEAD_LENGTH, length - SessionEntry.HEAD_LENGTH);
         } else if (type == EntryType.COMMAND) {
-            executeWithoutSession(index, payload, at, length);
+            executeCommand(null, index, payload, at, length);
         } else {
             reply.set(Outcome.COMMITTED, index, buffer, 0);
             if (type == EntryType.DATE) {
@@ -141,31 +148,36 @@ final class EntryExecutor {
         return action;
     }
 
-    /** Does what the table of sessions has decided for an entry. */
-    void executeInSession(final SessionAction action, final long index, final DirectBuffer frames,
+    /**
+     * Executes a command, unless the table of sessions has decided otherwise.
+     *
+     * @param action null without a session; the reply is then not kept
+     */
+    void executeCommand(final SessionAction action, final long index, final DirectBuffer frames,
             final int command, final int length) {
+        if (action != null && action != SessionAction.EXECUTE) {
+            answerForSession(action, index);
+            return;
+        }
+        final int replied = feed(index, action != null, frames, command, length);
+        answer(index, action != null ? table.keepReply(index, buffer, replied)
+                : replied > maxReplyLength ? SessionTable.TOO_LONG : replied);
+    }
+
+    private void answerForSession(final SessionAction action, final long index) {
         switch (action) {
-            case EXECUTE -> answer(index,
-                    table.keepReply(index, buffer, feed(index, true, frames, command, length)));
             case REPEAT -> answer(table.repeatedIndex(), table.repeat(buffer));
             case OPENED -> {
                 buffer.putLong(0, table.timeoutMs(), LITTLE_ENDIAN);
                 buffer.putInt(Long.BYTES, table.window(), LITTLE_ENDIAN);
                 answer(table.idOpenedAt(index), SessionEntry.OPENED_LENGTH);
             }
-            case DONE -> answer(index, 0);
+            case DONE, EXECUTE -> answer(index, 0);
             case EXPIRED -> reply.set(Outcome.SESSION_EXPIRED);
             case OUT_OF_SEQUENCE -> reply.set(Outcome.OUT_OF_SEQUENCE);
             case FULL -> reply.set(Outcome.SESSIONS_FULL);
         }
         held.skipIfHeld(index, time);
-    }
-
-    /** Executes a command without a session. Its reply is not kept. */
-    void executeWithoutSession(final long index, final DirectBuffer frames, final int command,
-            final int length) {
-        final int replied = feed(index, false, frames, command, length);
-        answer(index, replied > maxReplyLength ? SessionTable.TOO_LONG : replied);
     }
 
     /**
@@ -195,8 +207,7 @@ final class EntryExecutor {
         }
         final int replied;
         try {
-            if (hasNoLocks && BuiltInServices.isForLocks(frames, command, length)
-                    && upgrade.isInEffectAt(ExecutionComparison.FIRST_VERSION, index)) {
+            if (refusesLocks && BuiltInServices.isForLocks(frames, command, length)) {
                 throw new IllegalStateException(BuiltInServices.NO_LOCKS);
             }
             if (senders != null) {
@@ -221,11 +232,11 @@ final class EntryExecutor {
     private int call(final long index, final DirectBuffer frames, final int command,
             final int length) {
         buffer.erase();
-        loan.begin(Loan.Call.COMMAND);
+        loan.beginCommand();
         try {
             return stateMachine.apply(index, frames, command, length, buffer);
         } finally {
-            loan.end();
+            loan.endCommand();
         }
     }
 
@@ -241,9 +252,6 @@ final class EntryExecutor {
     }
 
     private ApplyException failure(final long index, final int length, final Throwable reason) {
-        final UnsafeBuffer frame = new UnsafeBuffer(0, 0);
-        log.read(index, index, 1, frame);
-        return new ApplyException(index, EntryFrame.term(frame, 0),
-                EntryFrame.type(frame, 0) == EntryType.SESSION_COMMAND, length, reason);
+        return new ApplyException(index, frameTerm, isFrameOfSession, length, reason);
     }
 }

@@ -193,7 +193,7 @@ public final class DutyCycle {
     int runWhileLent(final long turnNs) {
         skipper.end();
         raft.compaction().keepLog(true);
-        int work = ingress.pollTransport() + pollLinksAndDisk();
+        int work = applier.routeReplies() + ingress.pollTransport() + pollLinksAndDisk();
         raft.compaction().keepLog(false);
         nowNs = clocks.monotonic().nanoTime();
         work += act(turnNs);

@@ -202,7 +202,7 @@ public final class NodeAgent implements Agent, Loan.Member {
         if (waker != null) {
             waker.run();
         }
-        return barrier;
+        return loan.onOwnThread(barrier);
     }
 
     public void takeSnapshot() {

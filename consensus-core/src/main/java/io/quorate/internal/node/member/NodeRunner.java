@@ -186,7 +186,7 @@ public final class NodeRunner {
             isCloseDue = true;                   // the rest of the cycle still uses the files
         } else if (!isInline()) {
             agent.askToStop();
-            if (!member.isCurrent() && !standIn.awaitEnd(thread)) {
+            if (!member.isCurrent() && !standIn.isCurrentThread() && !standIn.awaitEnd(thread)) {
                 closeForExitingThread();
             }
         } else if (!standIn.isLent()) {

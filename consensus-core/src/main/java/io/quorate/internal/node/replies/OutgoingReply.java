@@ -41,6 +41,22 @@ public final class OutgoingReply {
         return of(Outcome.REFUSED, 0, reason);
     }
 
+    public Outcome outcome() {
+        return outcome;
+    }
+
+    public long index() {
+        return index;
+    }
+
+    public DirectBuffer body() {
+        return body;
+    }
+
+    public int length() {
+        return length;
+    }
+
     /** Fills in a reply without index and body. */
     public OutgoingReply set(final Outcome result) {
         return set(result, 0, NOTHING, 0);

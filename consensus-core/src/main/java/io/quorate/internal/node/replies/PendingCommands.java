@@ -111,6 +111,11 @@ public final class PendingCommands {
         return uncommitted;
     }
 
+    /** Whether a request waits for an entry up to that index. */
+    public boolean isAnyUpTo(final long index) {
+        return head < tail && ranges[at(head) + FIRST] <= index;
+    }
+
     /** Answers the request that waits for an entry which was applied, if there is one. */
     public void applied(final long index, final long term, final OutgoingReply reply) {
         answeredIndex = index;

@@ -66,7 +66,7 @@ public final class Loan {
     private boolean isShared;
     private boolean isTaken;
     private boolean wasTaken;                            // since the cycle began
-    private boolean isOverdue;
+    private boolean isInRun;
     private State state = State.RUNNING;
 
     public Loan(final Member member) {
@@ -101,16 +101,37 @@ public final class Loan {
     }
 
     public void end() {
-        if (standIn.hasNewsAfterCall()) {
-            reclaim();
+        if (isInRun) {
+            begin(Call.COMMAND);
+            return;
         }
-    }
-
-    private void reclaim() {
-        isOverdue |= standIn.reclaim();
+        standIn.reclaim();
         if (state == State.STOPPED_IN_CALL) {
             state = State.STOPPED;
             throw new Stopped();
+        }
+    }
+
+    /** Lends the member for all calls until {@link #endRun}, because each loan costs two fences. */
+    public void beginRun() {
+        begin(Call.COMMAND);
+        isInRun = true;
+    }
+
+    public void endRun() {
+        isInRun = false;
+        end();
+    }
+
+    public void beginCommand() {
+        if (!isInRun) {
+            begin(Call.COMMAND);
+        }
+    }
+
+    public void endCommand() {
+        if (!isInRun) {
+            end();
         }
     }
 
@@ -129,17 +150,13 @@ public final class Loan {
         }
     }
 
-    /**
-     * Begins a batch of calls, which should end once it {@link #isOverdue}. Returns false if no
-     * thread watches the time, as in a simulation.
-     */
-    public boolean beginBatch() {
-        isOverdue = false;
-        return standIn.forgetTick();
+    /** Begins a batch of calls, which should end once it {@link #isOverdue}. */
+    public void beginBatch() {
+        standIn.forgetTick();
     }
 
     public boolean isOverdue() {
-        return isOverdue;
+        return standIn.hasTicked();
     }
 
     /** Whether the code that asks runs in place of the member's own thread. */
@@ -179,17 +196,17 @@ public final class Loan {
         return standIn.duringCall(action);
     }
 
-    /** Returns a future that ends like {@code source}, but never on the stand-in's thread. */
+    /** Returns a future that ends like {@code source}, but never while the member is taken. */
     @SuppressWarnings("FutureReturnValueIgnored")
     public <T> CompletableFuture<T> onOwnThread(final CompletableFuture<T> source) {
         final CompletableFuture<T> result = new CompletableFuture<>();
         source.whenComplete((value, failure) -> {
             final Runnable completion = failure == null ? () -> result.complete(value)
                     : () -> result.completeExceptionally(failure);
-            if (standIn.isCurrentThread() && state == State.RUNNING) {
+            if (standIn.isHeldByCurrentThread() && state == State.RUNNING) {
                 completions.add(completion);
             } else {
-                completion.run();
+                standIn.runUnlocked(completion);
             }
         });
         return result;
@@ -199,7 +216,7 @@ public final class Loan {
     public int completeFutures() {
         int count = 0;
         for (; !completions.isEmpty(); count++) {
-            completions.remove().run();
+            standIn.runUnlocked(completions.remove());
         }
         return count;
     }
@@ -208,7 +225,7 @@ public final class Loan {
     public void onStopped() {
         state = standIn.isCallOf(this) ? State.STOPPED_IN_CALL : State.STOPPED;
         if (state == State.STOPPED_IN_CALL) {
-            standIn.onStoppedInCall();
+            standIn.tick();
         }
         standIn.remove(this);
     }

@@ -1,13 +1,12 @@
 package io.quorate.internal.node.standin;
 
 import io.quorate.internal.threads.ThreadJoiner;
-import java.lang.invoke.MethodHandles;
-import java.lang.invoke.VarHandle;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
@@ -19,30 +18,24 @@ import java.util.function.Supplier;
  * It ticks four times in a heartbeat, and each tick ends the loop's batch of calls, so the loop
  * need not read the clock. It sleeps while there are no calls.
  *
- * <p>The hand-over is Dekker's: each side writes its own flag, and then reads the other's.
+ * <p>The hand-over is Dekker's: each side writes its own volatile flag, and then reads the other's.
  * <pre>
- *   the loop, after a call      call = NONE    fence    wait while isLocked
- *   a thread that takes         isLocked       fence    go on if call != NONE
+ *   the loop, after a call      call = NONE    wait while there is a holder
+ *   a thread that takes         holder = it    go on if call != NONE
  * </pre>
- * The loop's fence would cost more than a short command, so it is left out until somebody
- * {@linkplain #demandFences demands it}. A call then costs two ordered stores and one load.
  */
 public final class StandIn {
+    public static final int TICKS_PER_HEARTBEAT = 4;
+
     private static final int NONE = 0;
-    /** The bits of {@link #news}, which the loop reads after each call. */
-    private static final int TICK = 1;
-    private static final int FENCE = 2;                  // changed only under the lock
-    private static final int STOP = 4;                   // a member was stopped during a call
-    private static final VarHandle CALL = handleOf("call");
-    private static final VarHandle NEWS = handleOf("news");
-    private static final int TICKS_PER_HEARTBEAT = 4;
     private static final long TICK_NS_MIN = TimeUnit.MILLISECONDS.toNanos(2);
     private static final long PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(1);
     private static final long DOZE_NS = TimeUnit.SECONDS.toNanos(1);
     /** How long closing waits for a call, before it leaves the rest to that call's thread. */
     private static final long HUNG_NS = TimeUnit.SECONDS.toNanos(5);
 
-    private final AtomicBoolean isLocked = new AtomicBoolean();
+    private final AtomicReference<Thread> holder = new AtomicReference<>();
+    private final List<Runnable> afterHolding = new ArrayList<>();       // belongs to the holder
     private final AtomicLong turns = new AtomicLong();
     private final List<Loan> members = new CopyOnWriteArrayList<>();
     private final IntSupplier receive;
@@ -51,11 +44,10 @@ public final class StandIn {
     private Thread loop;
     private boolean mayTake;
     private long tickNs;
-    private long demandedNs;                             // guarded by the lock
     private volatile Thread thread;                      // null if nobody ticks
-    private boolean isAwake;                             // plain, as volatile reads lie around each
+    private volatile boolean isAwake;
     private volatile int call;                           // the kind that the loop is in
-    private volatile int news;
+    private volatile boolean hasTicked;
     private volatile int takenCall;                      // NONE unless the members are taken
     private volatile long lateNs;
 
@@ -68,22 +60,6 @@ public final class StandIn {
     public StandIn(final IntSupplier receive, final Runnable flush) {
         this.receive = receive;
         this.flush = flush;
-    }
-
-    private static VarHandle handleOf(final String field) {
-        try {
-            return MethodHandles.lookup().findVarHandle(StandIn.class, field, int.class);
-        } catch (final ReflectiveOperationException e) {
-            throw new LinkageError(field, e);
-        }
-    }
-
-    private void raise(final int bit) {
-        var _ = (int) NEWS.getAndBitwiseOr(this, bit);
-    }
-
-    private void lower(final int bit) {
-        var _ = (int) NEWS.getAndBitwiseAnd(this, ~bit);
     }
 
     /**
@@ -124,7 +100,7 @@ public final class StandIn {
     }
 
     void lend(final int kind) {
-        CALL.setRelease(this, kind);
+        call = kind;
         if (!isAwake) {
             wake();
         }
@@ -139,32 +115,23 @@ public final class StandIn {
         }
     }
 
-    /** Ends a call. If it returns true, the loop must {@link #reclaim} before anything else. */
-    boolean hasNewsAfterCall() {
-        CALL.setRelease(this, NONE);
-        return news != 0;
-    }
-
-    /** Waits for one cycle of another thread at most; returns whether there was a tick. */
+    /** Ends a call, and waits for one cycle of another thread at most. */
     @SuppressWarnings("ThreadPriorityCheck")
-    boolean reclaim() {
-        VarHandle.fullFence();
-        while (isLocked.get()) {
+    void reclaim() {
+        call = NONE;
+        while (holder.get() != null) {
             Thread.yield();
         }
-        return (news & TICK) != 0;
     }
 
-    /** Returns whether there will be another. */
-    boolean forgetTick() {
-        if ((news & TICK) != 0) {
-            lower(TICK);
+    boolean hasTicked() {
+        return hasTicked;
+    }
+
+    void forgetTick() {
+        if (hasTicked) {
+            hasTicked = false;
         }
-        return thread != null;
-    }
-
-    void onStoppedInCall() {
-        raise(STOP);
     }
 
     // ---- the second thread ----------------------------------------------------------------------
@@ -178,7 +145,7 @@ public final class StandIn {
             final long nowNs = System.nanoTime();
             if (nowNs - nextTickNs >= 0) {
                 nextTickNs = nowNs + tickNs;
-                raise(TICK);
+                tick();
             }
             if (turns.get() != seenTurn) {
                 seenTurn = turns.get();
@@ -189,7 +156,6 @@ public final class StandIn {
             if (mayTake && lateNs >= tickNs) {
                 LockSupport.parkNanos(standIn(lateNs) > 0 ? 0 : PAUSE_NS);
             } else if (nowNs - dozeNs >= 0) {
-                spareFences();
                 doze();
                 dozeNs = System.nanoTime() + DOZE_NS;
             } else {
@@ -198,11 +164,13 @@ public final class StandIn {
         }
     }
 
-    /** A call that has just missed the request to wake this thread is seen after the tick. */
+    /** Ends the loop's batch of calls. A simulation calls this in place of the thread. */
+    public void tick() {
+        hasTicked = true;
+    }
+
     private void doze() {
         isAwake = false;
-        VarHandle.fullFence();
-        LockSupport.parkNanos(tickNs);
         while (!isLent() && !isAwake && !members.isEmpty() && !Thread.interrupted()) {
             LockSupport.park();
         }
@@ -219,9 +187,7 @@ public final class StandIn {
         if (!tryTake()) {
             return 0;
         }
-        if (thread == null) {
-            raise(TICK);
-        }
+        tick();
         try {
             int work = receive.getAsInt();
             for (final Loan member : members) {
@@ -235,10 +201,10 @@ public final class StandIn {
     }
 
     private boolean tryTake() {
-        if (call == NONE || !isLocked.compareAndSet(false, true)) {
+        if (call == NONE || !holder.compareAndSet(null, Thread.currentThread())) {
             return false;
         }
-        takenCall = demandFences() ? call : NONE;
+        takenCall = call;
         if (takenCall == NONE) {
             giveBack();
             return false;
@@ -246,36 +212,17 @@ public final class StandIn {
         return true;
     }
 
-    /**
-     * Makes the loop fence from now on, and returns whether it can be relied on. If the loop has
-     * just ended a call without a fence, its store may still be in the processor's buffer. That
-     * empties within microseconds, and whenever the thread is interrupted, so a pause is enough.
-     * Halting the loop would be exact, but makes all threads of the JVM wait for its safepoint.
-     */
-    @SuppressWarnings("ReferenceEquality")
-    private boolean demandFences() {
-        if ((news & FENCE) == 0) {
-            raise(FENCE);
-            demandedNs = System.nanoTime();
-        }
-        return loop == Thread.currentThread() || System.nanoTime() - demandedNs > PAUSE_NS;
-    }
-
-    void spareFences() {
-        if ((news & FENCE) != 0 && isLocked.compareAndSet(false, true)) {
-            lower(FENCE);
-            giveBack();
-        }
-    }
-
     private void giveBack() {
+        final List<Runnable> due = afterHolding.isEmpty() ? List.of() : List.copyOf(afterHolding);
+        afterHolding.clear();
         takenCall = NONE;
-        isLocked.set(false);
+        holder.set(null);
+        due.forEach(Runnable::run);
     }
 
     /** Ends a call that will never return, in place of the loop. */
     void endCall() {
-        duringCall(() -> (int) CALL.getAndSet(this, NONE));
+        duringCall(() -> call = NONE);
     }
 
     // ---- any thread -----------------------------------------------------------------------------
@@ -315,8 +262,22 @@ public final class StandIn {
         return mayTake;
     }
 
+    /** Runs users' code now, or once this thread has given back the members that it holds. */
+    void runUnlocked(final Runnable code) {
+        if (isHeldByCurrentThread()) {
+            afterHolding.add(code);
+        } else {
+            code.run();
+        }
+    }
+
     @SuppressWarnings("ReferenceEquality")
-    boolean isCurrentThread() {
+    boolean isHeldByCurrentThread() {
+        return holder.get() == Thread.currentThread();
+    }
+
+    @SuppressWarnings("ReferenceEquality")
+    public boolean isCurrentThread() {
         return Thread.currentThread() == thread;
     }
 
@@ -338,8 +299,8 @@ public final class StandIn {
      */
     public boolean awaitEnd(final Thread ending) {
         final long beganNs = System.nanoTime();
-        return ThreadJoiner.awaitEndOrExit(ending,
-                () -> System.nanoTime() - beganNs > HUNG_NS && lateNs() > HUNG_NS && abandon());
+        return ThreadJoiner.awaitEndOrExit(ending, () -> System.nanoTime() - beganNs > HUNG_NS
+                && (lateNs() > HUNG_NS || members.isEmpty()) && abandon());
     }
 
     /** Stops the members if the loop is in a call; returns whether it is. */

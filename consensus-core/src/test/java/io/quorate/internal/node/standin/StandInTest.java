@@ -56,11 +56,8 @@ class StandInTest implements Loan.Member {
     void threeThreadsNeverHoldTheMemberAtOnceAndSeeEachOthersWrites() throws InterruptedException {
         long calls = 0;
         final Thread asking = new Thread(() -> {
-            for (int round = 0; !Thread.interrupted(); round++) {
+            while (!Thread.interrupted()) {
                 loan.duringCall(() -> runWhileLent(0));
-                if (round % 500 == 0) {
-                    loan.standIn().spareFences();
-                }
                 Thread.yield();
             }
         });
@@ -96,6 +93,23 @@ class StandInTest implements Loan.Member {
         assertThrows(Loan.Stopped.class, () -> loan.during(Loan.Call.QUERY,
                 () -> Await.until("the failure", () -> failure != null)));
         assertSame(thrown, failure);
+    }
+
+    @Test
+    void theFutureOfAStoppedMemberEndsWhileNobodyHoldsIt() {
+        final CompletableFuture<String> source = new CompletableFuture<>();
+        final CompletableFuture<Boolean> wasHeld =
+                loan.onOwnThread(source).thenApply(_ -> loan.standIn().isHeldByCurrentThread());
+        whileLent = () -> {
+            loan.onStopped();
+            source.complete("stopped");
+        };
+        loan.onCycle();
+
+        assertThrows(Loan.Stopped.class, () -> loan.during(Loan.Call.QUERY,
+                () -> Await.until("the callback", wasHeld::isDone)));
+
+        assertFalse(wasHeld.join());
     }
 
     @Test

@@ -36,7 +36,7 @@ public final class OverloadRun {
         applyNs = sim.cluster.electionNsMax() / 20;
         checks.allowLostWrites();                        // these commands have no numbers
         sim.machines = node -> (_, _, _, _, _) -> {
-            node.clock().spend(applyNs);
+            node.execute(applyNs);
             return 0;
         };
         sim.startCalm(random);
@@ -51,7 +51,7 @@ public final class OverloadRun {
             burst(1);
         }
         // The first window travels as one batch, and is quicker than a steady stream.
-        final long eachNs = (burst(3 * WINDOW) - burst(WINDOW)) / (2 * WINDOW);
+        final long eachNs = Math.max(applyNs, (burst(3 * WINDOW) - burst(WINDOW)) / (2 * WINDOW));
         sim.coverage.count(Fault.LASTING_OVERLOAD);
         ends.clear();
         final long beganNs = sim.time.nowNs();

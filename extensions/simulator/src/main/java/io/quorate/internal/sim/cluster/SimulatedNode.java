@@ -2,6 +2,7 @@ package io.quorate.internal.sim.cluster;
 
 import io.quorate.internal.node.member.NodeAgent;
 import io.quorate.internal.node.parts.NodeDescription;
+import io.quorate.internal.node.standin.StandIn;
 import io.quorate.internal.raft.LostHistoryException;
 import io.quorate.internal.raft.Raft;
 import io.quorate.internal.raft.RaftConfig;
@@ -221,6 +222,15 @@ public final class SimulatedNode {
         }
         inCall = null;
         crashPoints.isInCycle = true;
+    }
+
+    /** Lets a command take that long, and ticks as the stand-in's thread would. */
+    public void execute(final long tookNs) {
+        clock.spend(tookNs);
+        if (agent != null && clock.nanoTime() - cycleBeganNs
+                >= sim.cluster.heartbeatNs() / StandIn.TICKS_PER_HEARTBEAT) {
+            agent.loan().standIn().tick();
+        }
     }
 
     /** Whether the running process is in a slow call of its state machine. */

@@ -60,7 +60,7 @@ public final class ObservedStateMachine extends ForwardingStateMachine {
                 length - PREFIX_LENGTH, reply);
         checks.typedCommands.onReply(reply, written);
         final int replied = faults.unkeptReplies.pad(number, reply, written);
-        node.clock().spend(sim.conditions.load().applyNs());
+        node.execute(sim.conditions.load().applyNs());
         checks.onApply(node, index, number, ReplyChecker.hash(reply, replied));
         faults.fullState.onApply(node, index, number);
         faults.owners.onApply(node, index, number, sender);
