@@ -16,6 +16,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 /**
  * Whatever happens, the rules hold. {@code -Dquorate.seed=N} replays one seed, and with
@@ -49,6 +50,12 @@ class SimulationTest {
         } else {
             runSeeds(FIRST, SEEDS);
         }
+    }
+
+    @Test
+    @Timeout(300)
+    void timePassesWhileTheClientItselfRefusesCalls() {
+        assertTrue(Simulation.of(813).minutes(1).run().committed() > 0);
     }
 
     @Test

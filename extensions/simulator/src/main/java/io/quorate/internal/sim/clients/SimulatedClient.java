@@ -235,8 +235,10 @@ public final class SimulatedClient {
         final Outcome[] outcome = {null};
         do {
             outcome[0] = null;
+            final long askedNs = sim.time.nowNs();
             call.accept(ended -> outcome[0] = ended);
-            if (!await(() -> outcome[0] != null, beganNs + limitNs)) {
+            if (askedNs > beganNs + limitNs
+                    || !await(() -> outcome[0] != null, beganNs + limitNs)) {
                 throw new RuleViolation("I15 calls: the client reaches a working majority, but no"
                         + " {} has succeeded within {} response timeouts: {}", what, responses,
                         sim.describe());
@@ -245,6 +247,8 @@ public final class SimulatedClient {
                 limitNs = responses * responseNs
                         + 2 * RunParameters.MILLIS * SessionClients.LIMITS.timeoutMs();
                 sim.time.runFor(sim.cluster.electionNsMax());
+            } else if (sim.time.nowNs() == askedNs) {
+                sim.time.runFor(responseNs / 4);         // the client has refused it by itself
             }
         } while (!outcome[0].isDone() && outcome[0] != Outcome.TOO_LARGE
                 && outcome[0] != Outcome.REFUSED && outcome[0] != Outcome.UNSUPPORTED);
