@@ -33,8 +33,10 @@ import org.agrona.concurrent.NanoClock;
  * {@link ClusterConnection} on a thread of its own or in its owner's loop.
  */
 final class ClientAgent implements Agent, ClientCalls {
-    /** The longest wait in the kernel: timeouts are checked at least this often. */
+    /** The longest wait of an inline client, and of any that has something to send. */
     private static final long POLL_NS = 1_000_000;
+    /** A thread that only waits for messages checks its timeouts so often within each. */
+    private static final int LOOKS_PER_TIMEOUT = 50;
     /** What the unanswered calls of one client may take. Each counts with some overhead. */
     private static final long BYTES_MAX = Runtime.getRuntime().maxMemory() / 8;
     private static final int CALL_BYTES = 256;
@@ -49,6 +51,7 @@ final class ClientAgent implements Agent, ClientCalls {
     private final String name;
     private final Channel channel;
     private final long callNs;
+    private final long sleepNs;
     private final long pauseNs;                  // between two cycles: replies may have been lost
     private final NanoClock clock;
     private final WaitingIdleStrategy idle;
@@ -74,6 +77,7 @@ final class ClientAgent implements Agent, ClientCalls {
         connection = new ClusterConnection(channel, settings, workedNs());
         members = connection.members;
         callNs = settings.callNs();
+        sleepNs = Math.max(POLL_NS, Math.min(callNs, settings.responseNs()) / LOOKS_PER_TIMEOUT);
         pauseNs = settings.responseNs() / 4 * 3;
         idle = new WaitingIdleStrategy(channel, this::idleNs, Idle.BACKOFF.strategy());
         waker = idle::wake;
@@ -364,8 +368,10 @@ final class ClientAgent implements Agent, ClientCalls {
     }
 
     long idleNs() {
-        return submitted.isEmpty() && offered.isEmpty() && !connection.resumesWithin(POLL_NS)
-                ? POLL_NS : 0;
+        if (!submitted.isEmpty() || !offered.isEmpty() || connection.resumesWithin(POLL_NS)) {
+            return 0;
+        }
+        return runner != null && connection.awaitsOnlyMessages() ? sleepNs : POLL_NS;
     }
 
     void idle(final int workCount) {

@@ -464,6 +464,13 @@ final class ClusterConnection {
         return sent;
     }
 
+    /** Whether only a message or a timeout can bring work. A local channel must look at counters. */
+    boolean awaitsOnlyMessages() {
+        return unanswered() == 0 && broadcasts.isEmpty() || channel instanceof NetworkChannel
+                && !isBlocked && waiting.isEmpty() && broadcasts.isEmpty()
+                && retryDelay.isOver(nowNs);
+    }
+
     /** Returns whether a retry becomes due within {@code waitNs}. */
     boolean resumesWithin(final long waitNs) {
         return unanswered() > 0 && !retryDelay.isOver(nowNs) && retryDelay.isOver(nowNs + waitNs);
