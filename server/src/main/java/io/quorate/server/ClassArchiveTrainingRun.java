@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  */
 public final class ClassArchiveTrainingRun {
     private static final int MEMBERS = 3;
-    /** The first verb waits for the members to start, often at the lowest priority. */
+    /** The first verb waits for the members to start, perhaps on a busy host. */
     private static final String TIMEOUT = "5m";
     private static final List<String> VERBS =
             List.of("put key value", "get key", "list", "status", "status --json", "members");
