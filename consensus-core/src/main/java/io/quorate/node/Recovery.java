@@ -75,7 +75,7 @@ public final class Recovery {
             requireCurrentHistory(config);
         } else if (DivergenceFile.isIn(config.disk().directory())) {
             throw new ConfigException("this member has executed the log differently from the"
-                    + " majority, so it would never lead; recover another member, or delete "
+                    + " majority, so it would never serve; recover another member, or delete "
                     + config.disk().directory().resolve(DivergenceFile.NAME) + " to go on with"
                     + " this member's state; see docs/operate/repair.md#members-disagree");
         }

@@ -16,7 +16,10 @@ final class Candidacy {
         OTHER_STORAGE,
         /** It may lack entries that it had acknowledged; see {@link Repair}. */
         REPAIRING,
-        /** Its state differs from the majority's; see {@link ExecutionComparison}. */
+        /**
+         * Its state differs from the majority's; see {@link ExecutionComparison}. If nobody else
+         * wins, it leads only to pass on its entries.
+         */
         DIVERGED,
         /** Its log is empty, and another member has one; see {@link BootstrapGuard}. */
         LOG_ELSEWHERE,
@@ -68,7 +71,7 @@ final class Candidacy {
             return Obstacle.OTHER_STORAGE;
         } else if (state.repair.isUnderWay()) {
             return Obstacle.REPAIRING;
-        } else if (state.comparison.isSilenced()) {
+        } else if (state.comparison.isSilenced() && !(hasOtherVoter() && haveAllOthersTried())) {
             return Obstacle.DIVERGED;
         } else if (cause == RoleChangeReason.TRANSFER) {
             return Obstacle.NONE;                     // the leader has chosen, and has no lease

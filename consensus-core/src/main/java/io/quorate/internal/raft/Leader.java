@@ -196,7 +196,7 @@ final class Leader {
     RoleChangeReason onTime(final long nowNs) {
         if (state.damage.logIndex() > state.commitIndex()) {
             return RoleChangeReason.LOG_DAMAGED;
-        } else if (state.comparison.isSilenced()) {
+        } else if (preferredLeader.mustResign(nowNs)) {
             return RoleChangeReason.DIVERGED;
         }
         quorumLostNs = quorumContactNs(nowNs) + state.config.electionTimeoutNsMin() + 1;

@@ -10,7 +10,7 @@ import io.quorate.raft.TransferOutcome;
  * <p>A leader that was elected as a last resort (see {@link ElectionPriority}) hands over at once:
  * it accepts no commands until a better voter has answered, and transfers leadership to that one.
  * If none answers within half the shortest election timeout, or the transfer fails, it leads like
- * any other.
+ * any other. One that has diverged never does: it passes on its entries and hands over, or resigns.
  */
 final class PreferredLeaderPolicy {
     private static final int HOLDS_MAX = 16;     // longest pause between two attempts
@@ -23,6 +23,7 @@ final class PreferredLeaderPolicy {
     private long sinceNs;
     private long agreedBefore;           // the commit index a heartbeat ago
     private boolean isInterim;           // elected as a last resort
+    private long divergedUntilNs;
     private long mayTransferNs;          // earliest time of the next attempt
     private long pauseNs;                // from the next attempt to the one after it
 
@@ -45,11 +46,18 @@ final class PreferredLeaderPolicy {
             mayTransferNs = nowNs;
         }
         isInterim = isElectedAsLastResort && nowNs - mayTransferNs >= 0;
+        divergedUntilNs = nowNs
+                + (state.comparison.isSilenced() ? state.config.electionTimeoutNsMax() : 0);
+    }
+
+    /** Whether this leader has diverged, and has no time left to hand over. */
+    boolean mustResign(final long nowNs) {
+        return state.comparison.isSilenced() && nowNs - divergedUntilNs >= 0;
     }
 
     /** Whether this leader refuses commands for now, as it may hand over to a better one. */
     boolean isInterim() {
-        return isInterim;
+        return isInterim || state.comparison.isSilenced();
     }
 
     /**
@@ -57,7 +65,7 @@ final class PreferredLeaderPolicy {
      */
     int transferTarget(final long nowNs, final ReplicationProgress[] peers) {
         isInterim &= nowNs - sinceNs < silenceNsMax;
-        final ReplicationProgress next = isInterim ? bestSuccessor(peers)
+        final ReplicationProgress next = isInterim() ? bestSuccessor(peers)
                 : steadyPreferred(nowNs, peers);
         if (next == null || transfer.outcome() == TransferOutcome.UNDER_WAY
                 || state.membership.isChanging(state.commitIndex())) {

@@ -30,12 +30,13 @@ final class SnapshotSender {
 
     /**
      * Starts to send the newest snapshot to a peer that is alive, unless the snapshot is damaged or
-     * ends before the damage in the log.
+     * ends before the damage in the log, or this member has diverged.
      */
     void begin(final ReplicationProgress peer) {
         final Snapshot newest = store.newest();
         if (newest != null && isAlive(peer) && !state.damage.isDamaged(newest)
-                && newest.lastIndex() >= state.damage.logIndex()) {
+                && newest.lastIndex() >= state.damage.logIndex()
+                && !state.comparison.isSilenced()) {
             peer.becomeSnapshot(newest);
             readers[peer.slot] =
                     new OutgoingSnapshot(newest, state.config.clusterId(), state.damage);

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Decides on which member {@code recover --members} may run, and with which survivors. The real
@@ -47,9 +48,8 @@ public record SurvivorChoice(int shard, boolean isSharded, List<Survivor> answer
             return Optional.of(member + " does not have the data that this log expects of it, so"
                     + " its vote would not count; leave it out of --members, and add it later");
         } else if (other.end().compareTo(own.end()) > 0 && !other.canLead()) {
-            return Optional.of(member + " has diverged and has a more complete log, so it would"
-                    + " neither lead nor vote for this member; leave it out of --members, and keep"
-                    + " its directory");
+            return Optional.of(member + " has diverged and has a more complete log, which this"
+                    + " recovery would replace; leave it out of --members, and keep its directory");
         } else if (other.end().compareTo(own.end()) > 0) {
             return Optional.of(member + " has a more complete log, which ends with " + other.end()
                     + ", while this one ends with " + own.end() + "; stop " + member + " and run"
@@ -83,7 +83,8 @@ public record SurvivorChoice(int shard, boolean isSharded, List<Survivor> answer
 
     /** Whether a majority of the voters answers, before and after any change of members. */
     private boolean hasMajority(final Survivor best) {
-        final List<Integer> present = survivorsOf(best).stream().map(Survivor::id).toList();
+        final List<Integer> present = Stream.concat(survivorsOf(best).stream(),
+                withLogs().stream().filter(copy -> !copy.canLead())).map(Survivor::id).toList();
         final List<Integer> voters = best.members().members().stream()
                 .filter(Configuration.Member::isVoter).map(Configuration.Member::id).toList();
         return best.members().isJoint() ? present.containsAll(voters)

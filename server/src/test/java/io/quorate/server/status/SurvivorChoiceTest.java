@@ -150,7 +150,8 @@ class SurvivorChoiceTest {
     void aDivergedMemberIsNeverTheOneToRecover() {
         final MemberStatus diverged = copy(2, 0, 2, 2, 9, Health.DIVERGED);
 
-        assertHas("--members 1,3 --i-may",
+        assertHas("--members 1 --i-may", status(member(copy(1, 0, 2, 8)), member(diverged)));
+        assertHas("a majority of the voters answers",
                 status(member(copy(1, 0, 2, 8)), member(diverged), member(copy(3, 0, 2, 8))));
         assertHas("leave it out of --members", refusal(new LogEnd(2, 8), diverged, 1, 2));
         assertEquals("", refusal(new LogEnd(2, 9), diverged, 1, 2));

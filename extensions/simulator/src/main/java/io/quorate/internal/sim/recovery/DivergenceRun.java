@@ -18,6 +18,7 @@ import io.quorate.node.ReadLevel;
 import io.quorate.node.SnapshotPolicy;
 import io.quorate.port.StateMachine;
 import io.quorate.sim.Fault;
+import java.util.List;
 import java.util.function.BooleanSupplier;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
@@ -90,10 +91,17 @@ public final class DivergenceRun implements SimulatedClientGroup, SimulationCont
             victim.restart();
         }
         sim.time.runFor(sim.cluster.electionNsMax());
-        await("all logs to be equal", () -> sim.leader() != null && victim.isUp()
-                && victim.raft().lastIndex() >= sim.leader().raft().commitIndex());
-        sim.nodes.stream().filter(node -> !node.isLeader() && !isVictim(node))
-                .limit((sim.nodes.size() - 1) / 2).toList().forEach(SimulatedNode::stayAway);
+        await("a leader", () -> sim.leader() != null && victim.isUp() && !victim.isLeader());
+        final SimulatedNode leader = sim.leader();
+        final List<SimulatedNode> others = sim.nodes.stream()
+                .filter(node -> node.id() != leader.id() && !isVictim(node))
+                .limit((sim.nodes.size() - 1) / 2).toList();
+        others.forEach(SimulatedNode::stayAway);
+        requireCommits();
+        if (sim.nodes.size() == 3 && sim.cluster.canRestart() && leader.isLeader()) {
+            leader.stayAway();                           // only the victim has the newest entries
+            others.getFirst().comeBack();
+        }
         requireCommits();
     }
 
