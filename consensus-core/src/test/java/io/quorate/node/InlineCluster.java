@@ -197,6 +197,9 @@ public final class InlineCluster implements AutoCloseable {
             }
         }
         nowNs += ns;
+        for (int i = 0; i < nodes.size(); i++) {
+            nodes.get(i).cycle().tickIfOverdue();
+        }
     }
 
     /** Lets time pass until it is so, or fails after a simulated minute. */

@@ -41,12 +41,14 @@ import org.agrona.concurrent.UnsafeBuffer;
 public final class Applier {
     private static final int RUN_BYTES = 64 << 10;
 
+    /** How long a batch may last. */
+    public final long budgetNs;
+
     private final LogStorage log;
     private final PendingCommands pending;
     private final Loan loan;
     private final ExecutionPace pace;
     private final NanoClock clock;
-    private final long budgetNs;
     private final SessionTable table;
     private final EntryExecutor executor;
     private final TimeAndTimerDispatcher time;

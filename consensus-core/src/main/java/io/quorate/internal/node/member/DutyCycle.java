@@ -204,6 +204,13 @@ public final class DutyCycle {
         return work;
     }
 
+    /** Does in virtual time what the stand-in's thread does when time passes during a call. */
+    public void tickIfOverdue() {
+        if (clocks.monotonic().nanoTime() - ownCycleNs >= applier.budgetNs) {
+            loan.standIn().tick();
+        }
+    }
+
     private int checkHealthDuringCall(final long turnNs) {
         if (health.isStalled() && raft.role() != Role.LEADER) {
             pipeline.reads.onAbandoned();

@@ -2,7 +2,6 @@ package io.quorate.internal.sim.cluster;
 
 import io.quorate.internal.node.member.NodeAgent;
 import io.quorate.internal.node.parts.NodeDescription;
-import io.quorate.internal.node.standin.StandIn;
 import io.quorate.internal.raft.LostHistoryException;
 import io.quorate.internal.raft.Raft;
 import io.quorate.internal.raft.RaftConfig;
@@ -227,9 +226,8 @@ public final class SimulatedNode {
     /** Lets a command take that long, and ticks as the stand-in's thread would. */
     public void execute(final long tookNs) {
         clock.spend(tookNs);
-        if (agent != null && clock.nanoTime() - cycleBeganNs
-                >= sim.cluster.heartbeatNs() / StandIn.TICKS_PER_HEARTBEAT) {
-            agent.loan().standIn().tick();
+        if (agent != null) {
+            agent.cycle().tickIfOverdue();
         }
     }
 
