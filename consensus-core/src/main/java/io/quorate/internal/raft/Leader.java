@@ -166,15 +166,20 @@ final class Leader {
 
     /** Commits what a quorum has on disk, if its last entry is of this term (§5.4.2). */
     void advanceCommit() {
-        for (final ReplicationProgress peer : tracker.peers()) {
-            positions[peer.slot] = peer.matchIndex();
-        }
-        positions[MemberSlots.SELF] = state.durableIndex();
-        final long reached = state.membership.quorum().reached(positions);
+        final long reached = reachedWith(state.durableIndex());
         if (reached > state.commitIndex() && state.log.termAt(reached) == state.term()) {
             state.commitTo(reached);
             hasCommitted = true;
         }
+    }
+
+    /** Returns the last entry that a quorum has on disk, if this member has that one. */
+    long reachedWith(final long ownIndex) {
+        for (final ReplicationProgress peer : tracker.peers()) {
+            positions[peer.slot] = peer.matchIndex();
+        }
+        positions[MemberSlots.SELF] = ownIndex;
+        return state.membership.quorum().reached(positions);
     }
 
     private void confirmRounds() {

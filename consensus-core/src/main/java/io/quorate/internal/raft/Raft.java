@@ -221,6 +221,11 @@ public final class Raft {
      */
     public int onDurable() {
         state.log.storage.endBatch();
+        return pollDurable();
+    }
+
+    /** Does the same, but leaves it to the caller to end the batch. */
+    public int pollDurable() {
         final long commitBefore = state.commitIndex();
         final int installed = compaction.receiver.pollWriter();
         final boolean isDurableChanged = state.pollDurable();
@@ -228,6 +233,11 @@ public final class Raft {
             leader.advanceCommit();
         }
         return isDurableChanged || state.commitIndex() != commitBefore ? 1 : installed;
+    }
+
+    /** Whether anything would follow if more of this member's log became durable. */
+    public boolean awaitsOwnDisk() {
+        return state.role() != Role.LEADER || leader.reachedWith(lastIndex()) > durableIndex();
     }
 
     /**

@@ -58,6 +58,7 @@ public final class DutyCycle {
     private long warnNs;                                 // the length of a call that is logged next
     private long seenIndex;
     private boolean isWokenBySyncs;
+    private volatile boolean needsSyncNews = true;       // else a follower's reply must come first
     private long publishedIndex;                         // the last that was handed to the disk
 
     DutyCycle(final NodeDescription node, final Raft raft, final RequestPipeline pipeline,
@@ -121,8 +122,20 @@ public final class DutyCycle {
 
     private int pollLinksAndDisk() {
         final int work = liveness.poll(onLost);                          // processes that are gone
+        if (!sendsBeforeItWrites()) {
+            endBatch();
+        }
+        return work + raft.pollDurable();                                // what the disk wrote
+    }
+
+    /** A leader's own disk can wait, as each follower's begins later. */
+    private boolean sendsBeforeItWrites() {
+        return isWokenBySyncs && raft.role() == Role.LEADER;
+    }
+
+    private void endBatch() {
         publishedIndex = raft.lastIndex();
-        return work + raft.onDurable();                                  // what the disk wrote
+        storage.log().endBatch();
     }
 
     private boolean isAskedByOthers() {
@@ -146,6 +159,10 @@ public final class DutyCycle {
         peerAddresses.refresh(nowNs);                            // where are the members?
         peerAddresses.logNewWarnings(warn);
         work += raft.emit(transport);                            // messages to members
+        if (sendsBeforeItWrites()) {
+            transport.flush();
+            endBatch();
+        }
         work += isLent ? 0 : applyEntries();                     // snapshots, state machine
         work += pipeline.expireRequests(nowNs);                  // requests of unknown outcome
         work += isLent ? 0 : answerReads();
@@ -236,7 +253,11 @@ public final class DutyCycle {
     public void wakeBy(final Runnable waker) {
         pipeline.submitters.wakeBy(waker);
         liveness.wakeBy(waker);
-        isWokenBySyncs = storage.log().wakeBy(waker);
+        isWokenBySyncs = storage.log().wakeBy(() -> {
+            if (needsSyncNews) {
+                waker.run();
+            }
+        });
     }
 
     /**
@@ -244,6 +265,7 @@ public final class DutyCycle {
      * queued, or while the disk does something whose end wakes nobody.
      */
     public long idleNs() {
+        needsSyncNews = raft.awaitsOwnDisk() || apply.sampler.isOn();    // which times each sync
         final boolean isBusy = ingress.hasRequests() || pipeline.barriers.hasNews()
                 || !storage.votes().isDurable()
                 || raft.durableIndex() < raft.lastIndex() && !isSyncAwaited();
