@@ -152,6 +152,23 @@ class SlowCallTest {
     }
 
     @Test
+    void theCommandsInFrontOfASlowOneInItsFrameAreAnsweredMeanwhile() {
+        final int id = leader.raft().leaderId();
+        final List<Integer> answered = new ArrayList<>();
+        nextCall[id] = () -> nextCall[id] = () -> nextCall[id] = () -> {
+            run(2 * MS);
+            answered.add(client.answers().size());
+        };
+        for (int correlation = 1; correlation <= 4; correlation++) {
+            client.submit(correlation, "x");
+        }
+
+        runUntil(() -> client.answers().size() == 4);
+
+        assertEquals(List.of(2), answered);
+    }
+
+    @Test
     void aLeaderInALongQueryGivesWayOnlyOnceSomethingWaitsForIt() {
         inCallOf(leader, this::query, () -> {
             run(LONG_NS / 2);

@@ -11,7 +11,8 @@ import java.util.stream.Stream;
  * Lends one member to its {@link StandIn} during each call of users' code. Between {@link #begin}
  * and {@link #end} the calling thread touches only what belongs to the state machine: its sessions,
  * timers, waiting queries and reply buffers, and committed entries. The stand-in leaves those
- * alone. Everything else may have changed after a call, such as the role and the term.
+ * alone. Everything else may have changed after a call, such as the role and the term. The same
+ * holds for all of a {@linkplain #beginRun run} of commands.
  */
 public final class Loan {
     /** The kinds of calls. */
