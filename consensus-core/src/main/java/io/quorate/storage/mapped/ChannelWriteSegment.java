@@ -48,8 +48,8 @@ final class ChannelWriteSegment extends MappedOpenSegment {
     @Override
     public void publish(final int length) {
         batch().putInt(Batch.LENGTH, length, ByteOrder.LITTLE_ENDIAN);
-        staged.publish(length);
         super.publish(length);
+        staged.publish(next());
         if (!isWrittenBySync) {
             try {
                 staged.write(this);

@@ -94,9 +94,9 @@ final class StagedBatches implements AutoCloseable {
         return batch;
     }
 
-    /** Passes the batch last begun to the thread that writes. */
-    void publish(final int length) {
-        newest.end = newest.end + length;
+    /** Passes the batch last begun, which ends at that position, to the thread that writes. */
+    void publish(final int end) {
+        newest.end = end;
     }
 
     /** Returns the memory of a batch that was not written when the log last began one. */
