@@ -464,7 +464,7 @@ final class ClusterConnection {
         return sent;
     }
 
-    /** Whether only a message or a timeout can bring work. A local channel must look at counters. */
+    /** Whether only a message or a timeout can bring work. A local channel polls counters. */
     boolean awaitsOnlyMessages() {
         return unanswered() == 0 && broadcasts.isEmpty() || channel instanceof NetworkChannel
                 && !isBlocked && waiting.isEmpty() && broadcasts.isEmpty()

@@ -223,7 +223,8 @@ final class CborTreeBuilder {
                 || container instanceof LinkedHashMap && isCache(container)
                 || !isSorted && WRITABLE_WRAPPERS.contains(container.getClass())) {
             throw new CodecException("a " + container.getClass().getName() + " that may drop,"
-                    + " reorder or compare keys in its own way would come back as a plain map; " + COPY);
+                    + " reorder or compare keys in its own way would come back as a plain map; "
+                    + COPY);
         }
         return isSorted && !type.isSorted();
     }

@@ -66,8 +66,9 @@ public record SurvivorChoice(int shard, boolean isSharded, List<Survivor> answer
     /** The most complete log that can lead, the lowest id among equals. */
     Optional<Survivor> best() {
         return hasSeveralClusters() ? Optional.empty()
-                : withLogs().stream().filter(Survivor::canLead).max(Comparator.comparing(Survivor::end)
-                        .thenComparing(Survivor::id, Comparator.reverseOrder()));
+                : withLogs().stream().filter(Survivor::canLead)
+                        .max(Comparator.comparing(Survivor::end)
+                                .thenComparing(Survivor::id, Comparator.reverseOrder()));
     }
 
     private boolean hasSeveralClusters() {
@@ -108,7 +109,8 @@ public record SurvivorChoice(int shard, boolean isSharded, List<Survivor> answer
                 + ", and the logs end with: " + withLogs().stream()
                         .map(copy -> "member " + copy.id() + ", " + copy.end())
                         .collect(Collectors.joining("; "))
-                + "\n" + best().map(this::adviceFor).orElse(hasSeveralClusters() ? SEVERAL_CLUSTERS : ALL_DIVERGED));
+                + "\n" + best().map(this::adviceFor)
+                        .orElse(hasSeveralClusters() ? SEVERAL_CLUSTERS : ALL_DIVERGED));
     }
 
     private String adviceFor(final Survivor best) {

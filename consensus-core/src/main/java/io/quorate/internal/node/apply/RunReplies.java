@@ -9,8 +9,8 @@ import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * The replies of a run of commands, which cannot be routed while the member is lent. The loop adds
- * them, and whoever has the member routes them. So if a command is slow, the stand-in answers those
- * before it.
+ * them, and the thread that has the member routes them. So if a command is slow, the stand-in
+ * answers those before it.
  */
 final class RunReplies {
     /** A longer reply ends its run, which costs less than a copy. */
